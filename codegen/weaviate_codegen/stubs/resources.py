@@ -196,6 +196,8 @@ class _ResourceWriter:
             if key == "Batch.configure":
                 body += overloads([replace(each, name="__call__") for each in signatures], self._checker)
         yield from body or ["    ..."]
+        if self._unions and self._checker is Checker.OTHERS:  # jedi can't call a union
+            yield f"\nif not TYPE_CHECKING:\n    class {prefix}Checked{self._name}({prefix}{self._name}): ..."
 
     def _ready(self, prefix: str) -> Iterator[str]:
         """Yield the class for a client that has a tenant."""
@@ -237,9 +239,8 @@ class _ResourceWriter:
             yield wrap(f"    {method.name}: Checked[{prefix}Real{_title(key)}[{arguments}]]")
             yield quoted(docstring, indent=4)
         else:
-            yield "    if TYPE_CHECKING:"
-            yield wrap(f"        {method.name}: {' | '.join(members)}")
-            yield quoted(docstring, indent=8)
+            yield wrap(f"    {method.name}: {' | '.join(members)}")  # inside an `if`, pyrefly finds no docstring
+            yield quoted(docstring, indent=4)
 
 
 def _title(key: str) -> str:

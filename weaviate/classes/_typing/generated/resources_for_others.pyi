@@ -834,68 +834,64 @@ class CheckedDataObject(
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> None:
         """Replace an object."""
-    if TYPE_CHECKING:
-        get_by_id: data_object_get_by_id[_Usable] | Table[_Objects]
-        """`get_by_id(uuid, additional_properties=None, with_vector=False, class_name=None, node_name=None,
-        consistency_level=None, tenant=None)`
+    get_by_id: data_object_get_by_id[_Usable] | Table[_Objects]
+    """`get_by_id(uuid, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+    consistency_level=None, tenant=None)`
 
-        Return the object with this uuid, or None if it does not exist.
+    Return the object with this uuid, or None if it does not exist.
 
-        If `class_name` is a typed class, the result is an instance of that class."""
-    if TYPE_CHECKING:
-        get: data_object_get[_Usable] | Table[_Pages]
-        """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
-        consistency_level=None, limit=None, after=None, offset=None, sort=None, tenant=None)`
+    If `class_name` is a typed class, the result is an instance of that class."""
+    get: data_object_get[_Usable] | Table[_Pages]
+    """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+    consistency_level=None, limit=None, after=None, offset=None, sort=None, tenant=None)`
 
-        Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
+    Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
 
-        Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
-        instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
-        [True]}`. To read a whole class, use `iterate`.
+    Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
+    instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
+    [True]}`. To read a whole class, use `iterate`.
 
-        If your key may read only one tenant, a page takes one request for each object."""
-    if TYPE_CHECKING:
-        iterate: data_object_iterate[_Usable] | Table[_Iterations]
-        """`iterate(class_name, *, where=None, exact=False, properties=None, tenant=None, include=None,
-        batch_size="auto", after=None, consistency_level=None)`
+    If your key may read only one tenant, a page takes one request for each object."""
+    iterate: data_object_iterate[_Usable] | Table[_Iterations]
+    """`iterate(class_name, *, where=None, exact=False, properties=None, tenant=None, include=None,
+    batch_size="auto", after=None, consistency_level=None)`
 
-        Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
+    Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
-        `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
-        `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
+    `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
+    `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
 
-        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
-        MB. With `where`, "auto" reads up to 1,000 objects in each request.
+    Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
+    MB. With `where`, "auto" reads up to 1,000 objects in each request.
 
-        If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
-        request of its own. If your key may not read the class definition, reading vectors takes two more requests for
-        each object."""
-    if TYPE_CHECKING:
-        export: data_object_export[_Usable] | Table[_Exports]
-        """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
-        batch_size=1000, resume=None, progress=None, consistency_level=None)`
+    If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
+    request of its own. If your key may not read the class definition, reading vectors takes two more requests for
+    each object."""
+    export: data_object_export[_Usable] | Table[_Exports]
+    """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
+    batch_size=1000, resume=None, progress=None, consistency_level=None)`
 
-        Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
+    Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
 
-        Iterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.
-        Objects are returned in no particular order. Each object that exists during the whole export is returned exactly
-        once. With a filter, this is not guaranteed for objects that change during the export.
+    Iterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.
+    Objects are returned in no particular order. Each object that exists during the whole export is returned exactly
+    once. With a filter, this is not guaranteed for objects that change during the export.
 
-        `exact`: compare the texts of `where` as whole values, as Python's `==` does. By default, the server compares
-        their words.
-        `properties`: read only these properties, given by name or as properties of a typed class.
-        `vectors`: True for all vectors, or a list of vector names.
-        `parallel`: the number of requests that are sent at the same time.
-        `batch_size`: the maximum number of objects in a batch.
-        `resume`: the `position` of an earlier export, to continue after its last batch.
-        `progress`: show a progress bar, which needs the package `rich`. By default, it is shown only on a terminal.
-        `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first. If a permission for this
-        is missing, a warning names the permission. At other levels, the objects come from one replica, which may be
-        stale after a restart.
+    `exact`: compare the texts of `where` as whole values, as Python's `==` does. By default, the server compares
+    their words.
+    `properties`: read only these properties, given by name or as properties of a typed class.
+    `vectors`: True for all vectors, or a list of vector names.
+    `parallel`: the number of requests that are sent at the same time.
+    `batch_size`: the maximum number of objects in a batch.
+    `resume`: the `position` of an earlier export, to continue after its last batch.
+    `progress`: show a progress bar, which needs the package `rich`. By default, it is shown only on a terminal.
+    `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first. If a permission for this
+    is missing, a warning names the permission. At other levels, the objects come from one replica, which may be
+    stale after a restart.
 
-        The comparison of replicas lists the matches, and then takes one request for every 1,000 of them. If only a
-        majority of the replicas is available, each page takes one more request, which checks whether a node has come
-        back. A key with few permissions needs more requests, as in `iterate`."""
+    The comparison of replicas lists the matches, and then takes one request for every 1,000 of them. If only a
+    majority of the replicas is available, each page takes one more request, which checks whether a node has come
+    back. A key with few permissions needs more requests, as in `iterate`."""
     @overload
     def delete(
         self: DataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None = None,
@@ -983,6 +979,9 @@ class CheckedDataObject(
         tenant: str | None,
     ) -> bool:
         """Return True if the object exists on the server."""
+
+if not TYPE_CHECKING:
+    class CheckedDataObject(DataObject): ...
 
 class ReadyDataObject(
     CheckedDataObject[_KnownName, _Untenanted, _Reference, _Writes, _Objects, _Pages, _Iterations, _Exports, TypedClass]
@@ -1104,68 +1103,64 @@ class AsyncCheckedDataObject(
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
     ) -> None:
         """Replace an object."""
-    if TYPE_CHECKING:
-        get_by_id: async_data_object_get_by_id[_Usable] | Table[_Objects]
-        """`get_by_id(uuid, additional_properties=None, with_vector=False, class_name=None, node_name=None,
-        consistency_level=None, tenant=None)`
+    get_by_id: async_data_object_get_by_id[_Usable] | Table[_Objects]
+    """`get_by_id(uuid, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+    consistency_level=None, tenant=None)`
 
-        Return the object with this uuid, or None if it does not exist.
+    Return the object with this uuid, or None if it does not exist.
 
-        If `class_name` is a typed class, the result is an instance of that class."""
-    if TYPE_CHECKING:
-        get: async_data_object_get[_Usable] | Table[_Pages]
-        """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
-        consistency_level=None, limit=None, after=None, offset=None, sort=None, tenant=None)`
+    If `class_name` is a typed class, the result is an instance of that class."""
+    get: async_data_object_get[_Usable] | Table[_Pages]
+    """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+    consistency_level=None, limit=None, after=None, offset=None, sort=None, tenant=None)`
 
-        Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
+    Return the object with this uuid. Without `uuid`, return a page of objects: `{"objects": [...]}`.
 
-        Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
-        instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
-        [True]}`. To read a whole class, use `iterate`.
+    Returns None if the object or the class does not exist. If `class_name` is a typed class, the result is an
+    instance of that class, or a list of instances. `sort` has the form `{"properties": ["title"], "order_asc":
+    [True]}`. To read a whole class, use `iterate`.
 
-        If your key may read only one tenant, a page takes one request for each object."""
-    if TYPE_CHECKING:
-        iterate: async_data_object_iterate[_Usable] | Table[_Iterations]
-        """`iterate(class_name, *, where=None, exact=False, properties=None, tenant=None, include=None,
-        batch_size="auto", after=None, consistency_level=None)`
+    If your key may read only one tenant, a page takes one request for each object."""
+    iterate: async_data_object_iterate[_Usable] | Table[_Iterations]
+    """`iterate(class_name, *, where=None, exact=False, properties=None, tenant=None, include=None,
+    batch_size="auto", after=None, consistency_level=None)`
 
-        Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
+    Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
-        `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
-        `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
+    `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
+    `properties` reads only the listed properties. `exact` and `consistency_level` work as in `export`.
 
-        Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
-        MB. With `where`, "auto" reads up to 1,000 objects in each request.
+    Each request reads `batch_size` objects. "auto" starts with 100 objects, and grows to 2,000 objects or about 4
+    MB. With `where`, "auto" reads up to 1,000 objects in each request.
 
-        If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
-        request of its own. If your key may not read the class definition, reading vectors takes two more requests for
-        each object."""
-    if TYPE_CHECKING:
-        export: async_data_object_export[_Usable] | Table[_Exports]
-        """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
-        batch_size=1000, resume=None, progress=None, consistency_level=None)`
+    If your key may read only one tenant, and search messages can't return the whole objects, each object takes a
+    request of its own. If your key may not read the class definition, reading vectors takes two more requests for
+    each object."""
+    export: async_data_object_export[_Usable] | Table[_Exports]
+    """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
+    batch_size=1000, resume=None, progress=None, consistency_level=None)`
 
-        Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
+    Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes.
 
-        Iterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.
-        Objects are returned in no particular order. Each object that exists during the whole export is returned exactly
-        once. With a filter, this is not guaranteed for objects that change during the export.
+    Iterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.
+    Objects are returned in no particular order. Each object that exists during the whole export is returned exactly
+    once. With a filter, this is not guaranteed for objects that change during the export.
 
-        `exact`: compare the texts of `where` as whole values, as Python's `==` does. By default, the server compares
-        their words.
-        `properties`: read only these properties, given by name or as properties of a typed class.
-        `vectors`: True for all vectors, or a list of vector names.
-        `parallel`: the number of requests that are sent at the same time.
-        `batch_size`: the maximum number of objects in a batch.
-        `resume`: the `position` of an earlier export, to continue after its last batch.
-        `progress`: show a progress bar, which needs the package `rich`. By default, it is shown only on a terminal.
-        `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first. If a permission for this
-        is missing, a warning names the permission. At other levels, the objects come from one replica, which may be
-        stale after a restart.
+    `exact`: compare the texts of `where` as whole values, as Python's `==` does. By default, the server compares
+    their words.
+    `properties`: read only these properties, given by name or as properties of a typed class.
+    `vectors`: True for all vectors, or a list of vector names.
+    `parallel`: the number of requests that are sent at the same time.
+    `batch_size`: the maximum number of objects in a batch.
+    `resume`: the `position` of an earlier export, to continue after its last batch.
+    `progress`: show a progress bar, which needs the package `rich`. By default, it is shown only on a terminal.
+    `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first. If a permission for this
+    is missing, a warning names the permission. At other levels, the objects come from one replica, which may be
+    stale after a restart.
 
-        The comparison of replicas lists the matches, and then takes one request for every 1,000 of them. If only a
-        majority of the replicas is available, each page takes one more request, which checks whether a node has come
-        back. A key with few permissions needs more requests, as in `iterate`."""
+    The comparison of replicas lists the matches, and then takes one request for every 1,000 of them. If only a
+    majority of the replicas is available, each page takes one more request, which checks whether a node has come
+    back. A key with few permissions needs more requests, as in `iterate`."""
     @overload
     async def delete(
         self: AsyncDataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None = None,
@@ -1253,6 +1248,9 @@ class AsyncCheckedDataObject(
         consistency_level: str, tenant: str | None,
     ) -> bool:
         """Return True if the object exists on the server."""
+
+if not TYPE_CHECKING:
+    class AsyncCheckedDataObject(AsyncDataObject): ...
 
 class AsyncReadyDataObject(
     AsyncCheckedDataObject[
@@ -1371,34 +1369,36 @@ class async_query_aggregate(Method, Generic[_State]):
     def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]: ...
 
 class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
-    if TYPE_CHECKING:
-        get: query_get[_State] | Table[_Gets]
-        """`get(class_name, properties=None)`
+    get: query_get[_State] | Table[_Gets]
+    """`get(class_name, properties=None)`
 
-        Create a query that returns the objects of a class, with the selected `properties`.
+    Create a query that returns the objects of a class, with the selected `properties`.
 
-        A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
-        objects. By default, it selects the uuid and all properties except references and blobs."""
-    if TYPE_CHECKING:
-        aggregate: query_aggregate[_State] | Table[_Aggregates]
-        """`aggregate(class_name)`
+    A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
+    objects. By default, it selects the uuid and all properties except references and blobs."""
+    aggregate: query_aggregate[_State] | Table[_Aggregates]
+    """`aggregate(class_name)`
 
-        Create a query for metrics of a class: counts, means, most frequent values."""
+    Create a query for metrics of a class: counts, means, most frequent values."""
+
+if not TYPE_CHECKING:
+    class CheckedQuery(Query): ...
 
 class AsyncCheckedQuery(AsyncQuery, Generic[_State, _Gets, _Aggregates, _Selections]):
-    if TYPE_CHECKING:
-        get: async_query_get[_State] | Table[_Gets]
-        """`get(class_name, properties=None)`
+    get: async_query_get[_State] | Table[_Gets]
+    """`get(class_name, properties=None)`
 
-        Create a query that returns the objects of a class, with the selected `properties`.
+    Create a query that returns the objects of a class, with the selected `properties`.
 
-        A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
-        objects. By default, it selects the uuid and all properties except references and blobs."""
-    if TYPE_CHECKING:
-        aggregate: async_query_aggregate[_State] | Table[_Aggregates]
-        """`aggregate(class_name)`
+    A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
+    objects. By default, it selects the uuid and all properties except references and blobs."""
+    aggregate: async_query_aggregate[_State] | Table[_Aggregates]
+    """`aggregate(class_name)`
 
-        Create a query for metrics of a class: counts, means, most frequent values."""
+    Create a query for metrics of a class: counts, means, most frequent values."""
+
+if not TYPE_CHECKING:
+    class AsyncCheckedQuery(AsyncQuery): ...
 
 class CheckedProperty(Property, Generic[_KnownName]):
     ...
