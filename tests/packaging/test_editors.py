@@ -6,6 +6,7 @@ pyrefly and jedi, and for both forms, unless it names some of them.
 
 import inspect
 import re
+from contextlib import nullcontext
 from dataclasses import KW_ONLY, dataclass
 from operator import attrgetter
 
@@ -22,6 +23,8 @@ pytestmark = [pytest.mark.tools, pytest.mark.large_package]
 SCHEMA = ROOT / "tests/data/introspection/library.schema.json"
 FORMS = {"one_file": [], "stub": ["--client"]}
 SERVERS = "basedpyright ty pyrefly"
+ROW_OF_A_STUB = r"\*\*options: Any|[ (]\.\.\.[,)]|_ClassAndProperties|-> NoResult|_: Never\)"
+"""A signature from the user's stub. Editors list these after those of the method."""
 START = """\
 import weaviate
 import loose  # without --strict
@@ -83,23 +86,27 @@ class Hover(Row):
 
 
 class Help(Row):
-    """Signature help shows a documented signature of the method, not of a helper, that matches this pattern."""
+    """Signature help shows a signature of the method, not of a helper, that matches this pattern."""
 
     def check(self, editor):
         [shown] = [each for each in editor.signatures(self.place) if each.is_active]
         assert re.search(self.expected, shown.label, re.DOTALL)
         assert not re.search(r"\b_+\d?:|\*args|-> (Never|NoReturn|NoResult)$", shown.label)
-        assert shown.is_documented
+
+
+class DocumentedHelp(Row):
+    """All signatures are documented, except those that match this pattern."""
+
+    def check(self, editor):
+        labels = [each.label for each in editor.signatures(self.place) if not each.is_documented]
+        assert [label for label in labels if not re.search(self.expected, label)] == []
 
 
 class FirstSignature(Row):
-    """The list of signatures starts with this pattern. Each is documented, except the rows of the user's stub."""
+    """The list of signatures starts with this pattern."""
 
     def check(self, editor):
-        signatures = editor.signatures(self.place)
-        of_stub = r"\*\*options: Any|[ (]\.\.\.[,)]|_ClassAndProperties|-> NoResult|_: Never\)"
-        assert re.search(self.expected, signatures[0].label)
-        assert [each.label for each in signatures if not (each.is_documented or re.search(of_stub, each.label))] == []
+        assert re.search(self.expected, editor.signatures(self.place)[0].label)
 
 
 class NoSignature(Row):
@@ -135,6 +142,7 @@ def method_rows(method, arguments, keywords, words, file):
         Hover(name, rf"\(.*\b{first} *: .*\) -> ", forms="one_file"),
         Hover(name, rf"\(.*\b{first}\b", forms="stub"),
         Help(call, keywords.split("=")[0]),
+        DocumentedHelp(call, ROW_OF_A_STUB),
         Offers(call, keywords),
         OffersKeywordsOf(call, method, forms="one_file"),
         Definition(name, file, forms="one_file"),
@@ -164,7 +172,13 @@ METHODS = [
     ("query.get", "Article", "properties=", "Create a query that", QUERY),
     ("query.aggregate", "Article", "", "query for metrics", QUERY),
     ("data_object.create", "article", "vector= uuid= tenant=", "Create an object", DATA),
-    ("data_object.get_by_id", "'id', class_name=Article", "with_vector= tenant=", "Return the object with this uuid", DATA),
+    (
+        "data_object.get_by_id",
+        "'id', class_name=Article",
+        "with_vector= tenant=",
+        "Return the object with this uuid",
+        DATA,
+    ),
     ("data_object.iterate", "Article", "properties= where= tenant=", "Iterate over", DATA),
     ("batch.import_objects", "[article], Article", "if_exists= uuid= vector=", "Import any number.*if_exists", BATCH),
     ("batch.delete_objects", "Article, Article.title.has_words('a')", "dry_run= exact=", "Delete the objects", BATCH),
@@ -198,10 +212,11 @@ CLAUSES = [
     Hover("client.query.ge|t('Article')", "Create a query"),
     Hover("client.data_object.cre|ate({}, 'Article')", "Create an object"),
     Help(f"{GET}.with_where(|)", r"content: .*Condition\["),
+    DocumentedHelp(f"{GET}.with_where(|)", ROW_OF_A_STUB),
     Help(f"{GET}.with_hybrid('a', |)", "alpha"),
     FirstSignature(f"{GET}.with_where(|)", r"content: .*Condition\[Article", editors=SERVERS),
     FirstSignature("client.query.get(Article, |)", r"class_name: (type\[)?(Selects|HasDefault)", editors=SERVERS),
-    FirstSignature("client.data_object.create(|)", "data_object: .*Model", editors=SERVERS),
+    FirstSignature("client.data_object.create(|)", "data_object: .*(Model|TypedClass)", editors=SERVERS),
     OffersNoDummies(f"{GET}.with_bm25('a', |)", "properties= depth=", forms="one_file"),
     OffersNoDummies(f"{GET}.with_hybrid('a', |)", "alpha= fusion_type=", forms="one_file"),
     OffersNoDummies(f"{GET}.with_generate('a', |)", "provider= model=", forms="one_file"),
@@ -258,6 +273,19 @@ TABLE = [
     *CLAUSES,
     *STRINGS_AND_DICTS,
 ]
+KNOWN_GAPS = {
+    ("ty", "stub"): [
+        "Help client.query.aggregate(|)",
+        "DocumentedHelp client.query.get(Article, |)",
+        "DocumentedHelp client.query.aggregate(|)",
+        "DocumentedHelp client.data_object.get_by_id('id', class_name=Article, |)",
+        "DocumentedHelp client.data_object.iterate(Article, |)",
+    ],
+    ("pyrefly", "stub"): ["Help client.query.aggregate(|)"],
+}
+"""The rows that fail. With a stub, a read is a union, so that its rows have types. ty documents a union only on hover.
+The first overload of `aggregate` returns `Never`. In another place, it would make ty and pyrefly refuse right programs.
+"""
 
 
 @pytest.mark.parametrize("form", FORMS)
@@ -269,5 +297,7 @@ def test_an_editor_shows_what_the_table_says(name, form, tmp_path, subtests):
 
     with opened(name, tmp_path, START, [row.place for row in rows]) as editor:
         for row in rows:
-            with subtests.test(f"{type(row).__name__} {row.place}"):
+            title = f"{type(row).__name__} {row.place}"
+            is_gap = title in KNOWN_GAPS.get((name, form), ())
+            with subtests.test(title), pytest.raises(AssertionError) if is_gap else nullcontext():
                 row.check(editor)
