@@ -9,7 +9,7 @@ from decimal import Decimal
 from typing import TYPE_CHECKING, Any, Protocol
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Callable, Sequence
 
 _COLLECTIONS = (list, tuple, set, frozenset, deque)
 _MISSING = object()
@@ -46,6 +46,11 @@ class Row:
         self.ambiguous: set[str] = set()
         """The fields with more than one likely conversion: an int may count cents, and a day depends on the zone."""
 
+    @property
+    def missing_amounts_and_days(self) -> set[str]:
+        """The fields that have no value in this row, and may be ambiguous in another."""
+        return {field.key for field in self.fields if field.may_be_ambiguous and self.stored.get(field.key) is None}
+
     def add_converted(self, key: str, value: Any) -> None:
         """Add the converted form of a stored value."""
         self.converted[key] = value
@@ -58,6 +63,7 @@ class Call:
     """Calls a class with the converted values of a row, except for the fields in `stored`."""
 
     def __init__(self, result_class: Any, row: Row, stored: set[str]) -> None:
+        self._class = result_class
         self.row = row
         self.stored = stored & row.converted.keys()
         self.error: Exception | None = None
@@ -82,6 +88,18 @@ class Call:
         return {key for key in self.values if key in self.row.converted and not self._is_kept(key)}
 
     @property
+    def in_question(self) -> set[str]:
+        """The converted fields for which there is a sign that the class expects the stored value."""
+        replaced, ambiguous = self.replaced - self.stored, self.row.ambiguous - self.stored
+        is_telling = replaced or any(self.row.stored[key] != 0 for key in ambiguous)  # 0 is the same in every unit
+        return replaced | ambiguous if is_telling else set()
+
+    @property
+    def empty(self) -> set[str]:
+        """The fields in which the object has None or no items. That fits an annotation, but shows no conversion."""
+        return {key for key, value in self.values.items() if all(item is None for item in _items(value))}
+
+    @property
     def got_wrong_type(self) -> bool:
         """True for the errors that code raises for an unexpected type. With any other error, it rejects a value."""
         return isinstance(self.error, (AttributeError, TypeError))
@@ -98,6 +116,24 @@ class Call:
         """The error to report. If the class got a wrong type, a value that can't be converted is the likely cause."""
         assert self.error is not None
         return next(iter(self.row.errors.values()), self.error) if self.got_wrong_type else self.error
+
+    def retry(self, read_row: Callable[[], Row]) -> tuple[Call, set[str]]:
+        """Repeat a failed call with the other form of the blamed values, or else with all values as they are stored.
+
+        Return the call that works, and the fields whose stored values it needs. If none works, raise the first error.
+        """
+        blamed, every = self.blamed, set(self.row.converted)
+        likely = (self.stored ^ blamed) | (self.row.ambiguous - blamed)
+        tried = [self.stored]
+        for stored, needed in ((likely, likely & blamed), (every, every)):
+            if stored in tried:
+                continue
+            tried.append(stored)
+            call = Call(self._class, read_row(), stored)
+            # Another form of a value must not evade a check that has rejected the value.
+            if call.error is None and (self.got_wrong_type or blamed <= call.typed):
+                return call, needed
+        raise self.cause
 
     def finish(self) -> Any:
         """Return the object, in which each field that got a stored value has the type of its annotation."""
@@ -123,10 +159,6 @@ class Call:
             return value is _MISSING or self._fields[key].converted(value) is value
         except TypeError:
             return False
-
-    def is_empty(self, key: str) -> bool:
-        """Return True if the object has None or no items in a field. That fits, but shows no conversion."""
-        return all(item is None for item in _items(self.values[key]))
 
     def _assign(self, name: str, value: Any) -> None:
         made: Any = self._object

@@ -24,12 +24,8 @@ class ObjectFactory:
         self._class = result_class
         self._stored: set[str] = set()
         """The fields that get their stored values."""
-        self._needed: set[str] = set()
-        """The fields for whose converted values the class has raised."""
-        self._unseen: set[str] = set()
-        """Amounts and days that have been None so far. A class that converts other fields likely converts these too."""
-        self._overridden: set[str] = set()
-        """The fields that got the same new value in both calls. That may be no conversion, as in `min(total, CAP)`."""
+        self._certain: set[str] = set()
+        """Those of them that go on getting stored values after a row in which the class does not convert them."""
         self._has_compared = False
 
     def create(self, read_row: Callable[[], Row]) -> Any:
@@ -37,52 +33,37 @@ class ObjectFactory:
         row = read_row()
         if not row.converted and not row.errors:
             return self._class(**row.stored)
-        call = Call(self._class, row, self._stored | self._unseen)
+        call = Call(self._class, row, self._stored)
+
         if call.error is not None:
-            call = self._retry(call, read_row)
-        in_question = set[str]() if self._has_compared else (call.replaced | row.ambiguous) - call.stored
-        if any(key in call.replaced or row.stored[key] != 0 for key in in_question):  # 0 is the same in every unit
-            call = self._compare(call, Call(self._class, read_row(), call.stored | in_question))
-        may_stay_stored = self._needed | (row.ambiguous - self._unseen - self._overridden)
-        if misread := call.stored - call.typed - may_stay_stored:
+            call, needed = call.retry(read_row)
+            self._remember(call, certain=needed | (call.typed & row.ambiguous))
+            self._has_compared |= not call.in_question
+
+        if not self._has_compared and call.in_question:
+            self._has_compared = True
+            call = self._choose(call, Call(self._class, read_row(), call.stored | call.in_question))
+
+        only_tried = row.ambiguous - self._stored
+        if misread := call.stored - call.typed - self._certain - only_tried:
             # The class has computed with a value such as "open" where it expects `Status.OPEN`.
             self._stored -= misread
-            call = Call(self._class, read_row(), call.typed | self._stored)
-        self._stored |= call.typed
-        self._unseen -= row.converted.keys()
+            call = Call(self._class, read_row(), self._stored)
         return call.finish()
 
-    def _retry(self, failed: Call, read_row: Callable[[], Row]) -> Call:
-        """Return a call that works with the other form of the values in question. Otherwise raise the first error."""
-        row, blamed = failed.row, failed.blamed
-        likely = (failed.stored ^ blamed) | (row.ambiguous - blamed)
-        tried = [failed.stored]
-        for stored in (likely, set(row.converted)):
-            if stored in tried:
-                continue
-            tried.append(stored)
-            call = Call(self._class, read_row(), stored)
-            # Another form of a value must not evade a check that has rejected the value.
-            if call.error is None and (failed.got_wrong_type or blamed <= call.typed):
-                self._needed |= stored & blamed if stored is likely else stored
-                self._has_compared |= not call.replaced - stored
-                self._remember(call)
-                return call
-        raise failed.cause
-
-    def _compare(self, first: Call, second: Call) -> Call:
+    def _choose(self, first: Call, second: Call) -> Call:
         """Return `second` if the class has given a stored value its type, with another result than in `first`."""
-        self._has_compared = True
-        second.typed -= {key for key in second.typed - first.stored if second.is_empty(key)}
-        if typed := second.typed - first.stored:
-            self._remember(second)
+        second.typed -= second.empty - first.stored
+        typed = second.typed - first.stored
+        if not typed:
+            return first
         differing = {key for key in typed if repr(second.values[key]) != repr(first.values[key])}
-        self._overridden = (typed & first.replaced) - differing
+        overridden = first.replaced - differing  # may be no conversion, as in `min(total, CAP)`
+        self._remember(second, certain=(typed & second.row.ambiguous) - overridden)
         return second if differing else first
 
-    def _remember(self, call: Call) -> None:
-        row = call.row
-        self._stored = (self._stored - row.converted.keys()) | call.typed | self._needed
-        self._unseen = {
-            field.key for field in row.fields if field.may_be_ambiguous and row.stored.get(field.key) is None
-        }
+    def _remember(self, call: Call, *, certain: set[str]) -> None:
+        """Keep what a call has shown. A class that converts a field likely converts the missing amounts too."""
+        self._stored -= call.row.converted.keys()
+        self._stored |= call.typed | (self._certain & call.stored) | certain | call.row.missing_amounts_and_days
+        self._certain |= certain
