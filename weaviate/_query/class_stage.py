@@ -11,7 +11,7 @@ from weaviate._core.definitions import section
 from weaviate._core.server_faults import DATE_KEYS, may_have_far_date, warn_of_far_dates
 from weaviate._query.class_request import HIDDEN, ClassRequest
 from weaviate._query.conditions import listed, operators_in
-from weaviate._query.look_ups import LookUpError, LookUps
+from weaviate._query.look_ups import LookUps, NoAnswerError
 from weaviate._query.staged_query import INVALID_QUERY, log_workaround
 from weaviate._query.workaround import rows_of
 from weaviate.connect.flow import intercept
@@ -238,7 +238,7 @@ class _ClassPart:
         self.server.reason = workaround.name
         try:
             return (yield from intercept(workaround.run(request), answer))
-        except LookUpError as error:
+        except NoAnswerError as error:
             raise _SkippedError(type(workaround), str(error)) from None
 
 

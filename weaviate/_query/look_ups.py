@@ -43,14 +43,14 @@ _SLOW_WARNING_THRESHOLD = 20_000
 _WITH_SUBFIELDS = frozenset({"geoCoordinates", "object", "object[]", "phoneNumber"})
 
 
-class LookUpError(Exception):
+class NoAnswerError(Exception):
     """A lookup has failed, so a workaround lacks information that it needs. The message gives the cause."""
 
 
 class LookUps:
     """Sends lookups about the class and tenant of one request. A workaround for a whole query has no class.
 
-    The methods raise `LookUpError` if a lookup fails, unless their docstring says otherwise.
+    The methods raise `NoAnswerError` if a lookup fails, unless their docstring says otherwise.
     """
 
     def __init__(self, query: StagedQuery, kind: str = "Get", class_name: str = "", tenant: Any = None) -> None:
@@ -65,7 +65,7 @@ class LookUps:
         self._tenant = tenant
         self._may_use_cache = kind != "Write"
         self._is_job = kind in {"Read", "Write"}
-        self._definition: JsonObject | LookUpError | None = None
+        self._definition: JsonObject | NoAnswerError | None = None
         self._is_cached = False
         self.has_guessed = False
         self.is_retry = False
@@ -95,12 +95,12 @@ class LookUps:
         if self._definition is None or (self._is_cached and (fresh or self._seems_outdated(needed))):
             yield from self._read_definition()
         if not isinstance(self._definition, dict):
-            raise LookUpError(str(self._definition))
+            raise NoAnswerError(str(self._definition))
         return self._definition
 
     def definition_if_known(self, *needed: str, fresh: bool = False) -> StageFlow[JsonObject]:
         """Return the class definition as `definition` does, but return {} if the lookup fails."""
-        with suppress(LookUpError):
+        with suppress(NoAnswerError):
             return (yield from self.definition(*needed, fresh=fresh))
         return {}
 
@@ -130,7 +130,7 @@ class LookUps:
         return has_several_shards(definition)
 
     def selectable(self, names: Iterable[str]) -> StageFlow[list[str]]:
-        """Return the subset of `names` that a query can select without subfields. Never raises `LookUpError`.
+        """Return the subset of `names` that a query can select without subfields. Never raises `NoAnswerError`.
 
         Until `prepare_retry` is called, this method guesses that all plain property names qualify, which saves a
         request. If the guess is wrong, the server rejects the query before it searches.
@@ -147,7 +147,7 @@ class LookUps:
     def read_class_again(self) -> StageFlow[bool]:
         """Reload the class definition if a cached one was used, and return True if it has changed.
 
-        Never raises `LookUpError`.
+        Never raises `NoAnswerError`.
         """
         if not self._is_cached:
             return False
@@ -181,10 +181,10 @@ class LookUps:
         except WeaviateBaseError as error:
             if _is_unreachable(error):
                 raise
-            self._definition = LookUpError(str(error))
+            self._definition = NoAnswerError(str(error))
             return
         is_class = found is not None and "class" in found
-        self._definition = found if is_class else LookUpError(f"the class {self.class_name} was not found")
+        self._definition = found if is_class else NoAnswerError(f"the class {self.class_name} was not found")
 
     # Objects
 
@@ -193,7 +193,7 @@ class LookUps:
         return self._ask("Get", selection, arguments)
 
     def check_permission(self, selection: str) -> StageFlow[None]:
-        """Raise `LookUpError` unless the credentials may read a selection. Only a success is cached."""
+        """Raise `NoAnswerError` unless the credentials may read a selection. Only a success is cached."""
         key = "readable", self.class_name, self._tenant, selection
         if not (self.connection.apis.is_local_mode or self._catalog.recall(key).is_current):
             yield from self.rows(selection, limit=1)
@@ -209,7 +209,7 @@ class LookUps:
         while True:
             try:
                 return (yield from self.rows(selection, limit=limit, **arguments)), limit
-            except LookUpError as error:
+            except NoAnswerError as error:
                 if (lower := lower_limit(limit, error)) is None:
                     raise
                 limit = lower
@@ -222,7 +222,7 @@ class LookUps:
         """
         try:
             rows = yield from self.rows(UUID, where=where, sort=sort and [sort], offset=number, limit=1)
-        except LookUpError as error:
+        except NoAnswerError as error:
             if lower_limit(number + 1, error) is None:
                 raise
             return False
@@ -296,10 +296,10 @@ class LookUps:
             # A job retries after a transient error, such as a restart. It must not continue without the workaround.
             if _is_unreachable(error) or (self._is_job and may_pass(error)):
                 raise
-            raise LookUpError(str(error)) from None
+            raise NoAnswerError(str(error)) from None
         rows = section(answer.get("data"), root).get(self.class_name)
         if not is_list(rows):
-            raise LookUpError("the answer has no rows")
+            raise NoAnswerError("the answer has no rows")
         return rows
 
     def say_once(self, key: Hashable, text: str, *, is_warning: bool) -> None:
@@ -333,7 +333,7 @@ class LookUps:
             self._catalog.keep(key, value=True)
             try:
                 number = yield from self.count(where)
-            except LookUpError:
+            except NoAnswerError:
                 # The count is only needed for the warning, so the query continues.
                 return
         if number >= _SLOW_WARNING_THRESHOLD:

@@ -13,7 +13,7 @@ from weaviate._core.definitions import (
     vectors_by_name,
 )
 from weaviate._query.conditions import listed, no_object
-from weaviate._query.look_ups import UUID, LookUpError, LookUps
+from weaviate._query.look_ups import UUID, LookUps, NoAnswerError
 from weaviate._server.error_texts import lower_limit
 from weaviate.warnings import Warnings
 
@@ -51,7 +51,7 @@ def _is_maximum(server: LookUps, count: int) -> StageFlow[bool]:
     """
     try:
         yield from server.rows(UUID, where=no_object(), limit=count + 1)
-    except LookUpError as error:
+    except NoAnswerError as error:
         return lower_limit(count + 1, error) is not None
     return False
 
@@ -88,6 +88,6 @@ def _covers_all_objects(server: LookUps, where: JsonObject | None, reach: int) -
     """Return True if an hfresh search that can find `reach` objects has left out no object that its filter allows."""
     try:
         matches = yield from server.count(where)
-    except LookUpError:
+    except NoAnswerError:
         return False
     return matches <= reach or (where is not None and matches < server_faults.HFRESH_EXACT_MATCHES)

@@ -33,7 +33,7 @@ class Workaround(Generic[Request, Answer]):
     `run` yields requests and receives their answers. The later workarounds may change these requests further.
 
     By default, a request is the `ClassRequest` for one class, and an answer is its rows. If a lookup then raises
-    `LookUpError`, the request is sent without this workaround, and the user gets a warning. A workaround that must see
+    `NoAnswerError`, the request is sent without this workaround, with a warning. A workaround that must see
     errors, or decides which classes are sent together, takes the whole query: `Workaround[StagedQuery, JsonObject]`.
     """
 

@@ -8,7 +8,7 @@ from weaviate._core import server_faults
 from weaviate._core.definitions import expiry_filter
 from weaviate._core.time_to_live import TIMESTAMPS
 from weaviate._query.conditions import by_uuids, combined, is_name, property_of, replaced, signed_conditions, sort_key
-from weaviate._query.look_ups import UUID, LookUpError, uuids_of
+from weaviate._query.look_ups import UUID, NoAnswerError, uuids_of
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate._query.workarounds.geo_gaps import GeoGaps, is_inside, place_of
 from weaviate._server.catalog import Catalog
@@ -49,7 +49,7 @@ class GeoFilter(Workaround):
         is_negated_write = request.kind == "Write" and any(is_negated for _, is_negated in _areas(request))
         try:
             where = yield from self._rewrite_filter(request)
-        except LookUpError as error:
+        except NoAnswerError as error:
             if is_negated_write:  # the plain request could delete the objects inside the area
                 raise QueryValueError(
                     f"can't write by a negated geo filter, because its search failed: {error}"

@@ -20,7 +20,7 @@ from weaviate._core import server_faults
 from weaviate._core.definitions import section
 from weaviate._core.objects import meters_between
 from weaviate._query.conditions import by_uuids, property_of
-from weaviate._query.look_ups import FEW, UUID, LookUpError, uuids_of
+from weaviate._query.look_ups import FEW, UUID, NoAnswerError, uuids_of
 from weaviate.search.thresholds import MOST_RESULTS
 
 if TYPE_CHECKING:
@@ -53,7 +53,7 @@ class GeoGaps:
 
     def missed(self) -> StageFlow[list[str] | None]:
         """Return the uuids of the objects in the area that the search lacks, or None if they can't be known."""
-        with suppress(LookUpError):
+        with suppress(NoAnswerError):
             return (yield from self._missed())
         return None
 

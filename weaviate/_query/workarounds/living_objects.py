@@ -23,7 +23,7 @@ from weaviate._query.conditions import (
     read_whole,
     sort_key,
 )
-from weaviate._query.look_ups import FEW, UUID, LookUpError, uuids_of
+from weaviate._query.look_ups import FEW, UUID, NoAnswerError, uuids_of
 from weaviate._query.staged_query import INVALID_QUERY, StagedQuery, answer_to
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate._server.catalog import Catalog
@@ -154,7 +154,7 @@ class LivingObjects(Workaround):
         catalog, key = Catalog.of(self.server.connection), (request.class_name, _COST)
         if not (key in catalog.warned or catalog.recall(key).is_current or catalog.apis.is_local_mode):
             catalog.keep(key, value=True)
-            with suppress(LookUpError, WeaviateConnectionError):
+            with suppress(NoAnswerError, WeaviateConnectionError):
                 yield from self._count_expired(expiry)
         return rows
 
@@ -216,7 +216,7 @@ class LivingObjects(Workaround):
 
     def _server_hides_all(self, expiry: Expiry) -> StageFlow[bool]:
         """Return True if a module's duration calls some objects expired, and the server hides each of them."""
-        with suppress(LookUpError):
+        with suppress(NoAnswerError):
             if number := (yield from self.server.count(_expired(expiry))):
                 return (yield from self.server.all_rows(_hiding_selection(expiry), _expired(expiry), number)) == []
         return False

@@ -22,7 +22,7 @@ from weaviate._query.conditions import (
     signed_conditions,
     sort_key,
 )
-from weaviate._query.look_ups import FEW, UUID, LookUpError, uuids_of
+from weaviate._query.look_ups import FEW, UUID, NoAnswerError, uuids_of
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate._server.error_texts import sorts_by_empty_list
 from weaviate.search.thresholds import MOST_RESULTS
@@ -185,7 +185,7 @@ class _Unindexed:
             return self._for_local_mode()
         try:
             wanted = yield from self._wanted(data_type)
-        except LookUpError as error:
+        except NoAnswerError as error:
             if self._request.kind != "Write":
                 raise
             # Below Not, the unchanged filter would write to all unindexed objects. Exclude them all.
@@ -245,7 +245,7 @@ class _Unindexed:
         if among is not None or data_type is None:
             # If the class definition can't be read, this call raises with the more helpful cause.
             yield from server.definition()
-            raise LookUpError(f"the server does not list the {number:,} objects that the null index lacks")
+            raise NoAnswerError(f"the server does not list the {number:,} objects that the null index lacks")
         self.is_provisional = True
         if data_type == "text":
             return (yield from self._wanted_texts(number))
@@ -307,17 +307,17 @@ def find_exceptions(name: str, where: JsonObject, server: LookUps, *, most_are_n
     """Return the uuids of the few matches of `where` that differ from the majority in having a text or not.
 
     With `most_are_null`, return the objects that have a value for the property `name`. Otherwise return the objects
-    without a value. Raises `LookUpError` if there are too many to list.
+    without a value. Raises `NoAnswerError` if there are too many to list.
     """
     try:
         return (yield from _exceptions_by_sort(name, where, server, most_are_null=most_are_null))
-    except LookUpError as error:
+    except NoAnswerError as error:
         if not sorts_by_empty_list(str(error)):
             raise
     number = yield from server.count(where)
     rows = yield from server.all_rows(f"{name} {UUID}", where, number or 1)
     if rows is None:
-        raise LookUpError(f"the server can't sort the {number:,} matches by {name}, and does not list that many")
+        raise NoAnswerError(f"the server can't sort the {number:,} matches by {name}, and does not list that many")
     return uuids_of(row for row in rows if _is_null(row[name]) != most_are_null)
 
 
@@ -338,4 +338,4 @@ def _exceptions_by_sort(name: str, where: JsonObject, server: LookUps, *, most_a
             has_all_matches = not may_expire or (yield from server.count(where)) <= limit
             if has_all_matches:
                 return uuids_of(exceptions)
-    raise LookUpError(f"the null index of {name} lacks too many objects, with and without a value")
+    raise NoAnswerError(f"the null index of {name} lacks too many objects, with and without a value")

@@ -11,7 +11,7 @@ from weaviate._core import server_faults
 from weaviate._core.definitions import is_reference, properties_by_name, section
 from weaviate._query.class_request import ADDITIONAL, HIDDEN, OWN_UUID
 from weaviate._query.conditions import listed
-from weaviate._query.look_ups import LookUpError, parsed_fields
+from weaviate._query.look_ups import NoAnswerError, parsed_fields
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.searches import SCORED_SEARCHES
@@ -107,7 +107,7 @@ class KeywordGroups(Workaround):
             return rows
         try:
             definition = yield from self.server.definition(fresh=True)
-        except LookUpError:
+        except NoAnswerError:
             if (yield from self._may_have_results(request)):
                 raise
             return rows
@@ -200,7 +200,7 @@ def _selecting_fields_of_hits(request: ClassRequest) -> ClassRequest:
     try:
         hidden = request.with_fields(replace(field, key=HIDDEN + field.name) for field in wanted).merged()
     except QueryValueError as error:
-        raise LookUpError(str(error)) from None
+        raise NoAnswerError(str(error)) from None
     return request.with_fields([*hidden.fields, *request.fields])
 
 

@@ -24,7 +24,7 @@ from weaviate._query.conditions import (
     property_of,
     read_whole,
 )
-from weaviate._query.look_ups import LookUpError
+from weaviate._query.look_ups import NoAnswerError
 from weaviate._server.error_texts import lower_limit
 
 if TYPE_CHECKING:
@@ -47,7 +47,7 @@ class IndexedProperty(NamedTuple):
 
     @classmethod
     def of(cls, clause: JsonObject, server: LookUps) -> StageFlow[IndexedProperty | None]:
-        """Look up the property that a sort key or a condition names. Raises `LookUpError`.
+        """Look up the property that a sort key or a condition names. Raises `NoAnswerError`.
 
         Return None if the path is not a property of type int, number or date.
         """
@@ -129,7 +129,7 @@ def value_after(position: int, key: JsonObject, where: JsonObject | None, server
     name = property_of(key) or ""
     try:
         rows = yield from server.rows(name, where=where, sort=[key], offset=position, limit=_EXTRA_OBJECTS)
-    except LookUpError as error:
+    except NoAnswerError as error:
         if lower_limit(position + _EXTRA_OBJECTS, error) is None:
             raise
         return None

@@ -20,7 +20,7 @@ from weaviate._query.conditions import (
     property_of,
     sort_key,
 )
-from weaviate._query.look_ups import LookUpError
+from weaviate._query.look_ups import NoAnswerError
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate._query.workarounds.sort_bounds import IndexedProperty, up_to_end_of_page, value_after
 from weaviate.search.thresholds import DEFAULT_LIMIT
@@ -141,7 +141,7 @@ class AscendingSort(Workaround):
         """
         name = property_of(request.keys[0]) or ""
         if not name.startswith("_") and not self.server.has(server_faults.OLD_VERSIONS):
-            with suppress(LookUpError):
+            with suppress(NoAnswerError):
                 missing = yield from self._count_missing(request, condition(name, "IsNull", valueBoolean=False))
                 if not missing:
                     return request

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from weaviate._core import server_faults
 from weaviate._core.definitions import rescore_limit, section
 from weaviate._query.class_request import HIDDEN
-from weaviate._query.look_ups import LookUpError
+from weaviate._query.look_ups import NoAnswerError
 from weaviate._query.short_rankings import FEWEST_CAPPED, searched_vectors, warn_if_capped
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate.search.fields import new_field
@@ -173,7 +173,7 @@ def _count_found(server: LookUps, request: ClassRequest, rows: Rows, keys: tuple
     count: int = sum(section(row, keys[0]).get(keys[1]) or 0 for row in rows) if keys else 0
     is_total = keys is not None and ("groupBy" not in request.arguments or count >= request.arguments["objectLimit"])
     if not is_total and not request.embeds:
-        with suppress(LookUpError):
+        with suppress(NoAnswerError):
             return (yield from server.count(**request.changed(groupBy=None, limit=None).arguments))
     return count
 

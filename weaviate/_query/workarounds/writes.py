@@ -27,7 +27,7 @@ from weaviate._query.conditions import (
     replaced,
     signed_conditions,
 )
-from weaviate._query.look_ups import UUID, LookUpError, uuids_of
+from weaviate._query.look_ups import UUID, NoAnswerError, uuids_of
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate._query.workarounds.null_filters import find_exceptions, null_conditions
 
@@ -168,7 +168,7 @@ class UnindexedLength(Workaround):
             unindexed = combined("Not", condition(property_of(clause) or "", "GreaterThanEqual", valueInt=0))
             try:
                 satisfying = yield from self._satisfying_uuids(clause, unindexed, is_negated=is_negated)
-            except LookUpError as error:
+            except NoAnswerError as error:
                 self.server.skipped[self.name] = str(error)
                 satisfying = []
             if satisfying is not None:
@@ -197,7 +197,7 @@ class UnindexedLength(Workaround):
         name = (property_of(clause) or "").removeprefix("len(").removesuffix(")")
         rows = yield from self.server.all_rows(f"{name} {UUID}", unindexed, number)
         if rows is None:
-            raise LookUpError(f"the server does not list the {number:,} objects that the index of lengths lacks")
+            raise NoAnswerError(f"the server does not list the {number:,} objects that the index of lengths lacks")
         compare = COMPARISONS[clause["operator"]]
         satisfying = [row for row in rows if compare(len(row[name] or ()), clause["valueInt"]) != is_negated]
         return None if len(satisfying) == len(rows) else uuids_of(satisfying)
