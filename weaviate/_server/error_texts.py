@@ -153,6 +153,8 @@ def is_upload_cut(response: Response) -> bool:
     """Return True if the server stopped receiving a request, because the upload outlasted its --read-timeout."""
     if response.status_code == 499:  # of the message API
         return "context canceled" in response.text
+    if response.status_code == 500:  # 1.39 and 1.40 answer some of these messages with this error instead
+        return _has(r'response uses incorrect codec: .* got \\"\?', response.text)
     return response.status_code == 400 and _has("parsing body .* read tcp .*i/o timeout", response.text)
 
 

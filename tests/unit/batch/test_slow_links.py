@@ -12,7 +12,11 @@ from weaviate.batch import Batch
 from weaviate.config import Retry
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError, WeaviateTimeoutError
 
-CUT_MESSAGE = answer(499, {"code": "canceled", "message": "context canceled"})
+NO_CODEC = 'response uses incorrect codec: expecting "proto" but instead got "?"'
+CUT_MESSAGES = {
+    "server": answer(499, {"code": "canceled", "message": "context canceled"}),
+    "server, at times": answer(500, {"code": "unknown", "message": NO_CODEC}),
+}
 CUT_JSON = answer(400, {"message": 'parsing body body from "" failed, because read tcp a->b: i/o timeout'})
 
 on_both_apis = pytest.mark.parametrize("use_messages", [False, True], ids=["REST", "messages"])
@@ -33,8 +37,8 @@ class ThinLink(FaultServer):
             self.clock.sleep(30 * min(1, count / self.fitting))
         if count <= self.fitting:
             return super().send(request, deadline)
-        if self.ending == "server":
-            return CUT_MESSAGE if is_message(request) else CUT_JSON
+        if self.ending in CUT_MESSAGES:
+            return CUT_MESSAGES[self.ending] if is_message(request) else CUT_JSON
         if isinstance(self.ending, int):
             return answer(self.ending, b"<html>")
         raise self.ending("gave up")
@@ -51,7 +55,7 @@ def send(batch, count):
 
 
 @on_both_apis
-@pytest.mark.parametrize("ending", ["server", WeaviateTimeoutError, WeaviateConnectionError, 408, 502, 504, 524])
+@pytest.mark.parametrize("ending", [*CUT_MESSAGES, WeaviateTimeoutError, WeaviateConnectionError, 408, 502, 504, 524])
 def test_a_size_that_was_too_slow_is_not_tried_again_nor_sent_as_json(clock, ending, use_messages):
     link = ThinLink(clock, 5, ending)
 
