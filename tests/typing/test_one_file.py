@@ -21,7 +21,9 @@ MISTAKES: dict[str, list[str]] = tomllib.loads(service.HERE.joinpath("mistakes.t
 FORMS = {"alone": ["--strict"], "stubbed": ["--strict", "--client"]}
 START = """\
 from datetime import datetime
+from typing import assert_type
 from pydantic import BaseModel
+from weaviate.classes import TypedGet
 from {}_library import Article, ArticleDetails, ArticleProperty, ArticleSort, ArticleWhere, AsyncTypedClient, Author, Journal, TypedClient
 class Hit(BaseModel):
     title: str
@@ -38,6 +40,7 @@ COMPUTED = {
     "fusion type": 'query.with_hybrid("sea", fusion_type=name or None)',
     "provider": 'print(query.with_generate("Sum up", provider=name).do()[0].additional.generate)',
     "additional fields": "query.with_additional(name).with_additional([name, Article.additional.id]).with_additional({name: [name]})",
+    "annotated queries": "assert_type(client.query.multi_get((other, other)).do()[0], list[Author])",
     "backend": 'client.backup.create("nightly", name)',
 }
 NEED_A_STUB = {
@@ -58,7 +61,7 @@ class Flagged(NamedTuple):
 def one_liners(form: str, pieces: dict[str, str]) -> tuple[str, dict[int, str]]:
     lines, names = START.format(form).splitlines(), dict[int, str]()
     for name, code in pieces.items():
-        lines.append(f"async def case_{len(lines)}(search: Search, name: str) -> None: {code}")
+        lines.append(f"async def case_{len(lines)}(search: Search, name: str, other: TypedGet[Author]) -> None: {code}")
         names[len(lines)] = name
     return "\n".join(lines) + "\n", names
 
@@ -108,5 +111,5 @@ def test_right_code_that_a_stub_accepts_is_accepted(flagged: Flagged, program: s
     assert flagged.alone[program] - flagged.stubbed[program] == set()
 
 
-def test_a_variable_is_accepted_in_place_of_a_fixed_value(flagged: Flagged) -> None:
+def test_values_in_variables_are_accepted(flagged: Flagged) -> None:
     assert flagged.alone["computed"] == set()

@@ -31,6 +31,10 @@ uuid, note, options, maybe = str(), Note(), dict[str, Any](), dict[str, str]().g
 def plain(client: weaviate.Client, batch: Batch, data_object: DataObject, query: Query) -> None: ...
 def for_tenant(client: TenantClient | AsyncTenantClient) -> None: ...
 """
+COMBINED = [
+    'await client.query.multi_get((client.query.get(Author), client.query.get(Note)<.with_tenant("a")>)).do()',
+    'await client.query.multi_get([client.query.get(Note, [Note.text])<.with_tenant("a")>]).do()',
+]
 UPDATES = [
     'await client.batch.update_objects(Note, {"text": "a"}, where=Note.text.like("a*")<, tenant="a">)',
     'await client.batch.update_objects(Note, {"text": "a"}, where=Note.text == "a", exact=True<, tenant="a">)',
@@ -64,6 +68,7 @@ CALLS = [
     'await client.batch.import_objects("notes.csv", Note, uuid=Note.text<, tenant="a">)',
     'await client.batch.delete_objects(Note, Note.text.like("a*")<, "minimal", False, "a">)',
     'await client.batch.delete_objects(Note, Note.text == "a", exact=True<, tenant="a">)',
+    *COMBINED,
     *UPDATES,
 ]
 """Calls for asyncio. The part in angle brackets gives the tenant."""
@@ -147,11 +152,14 @@ def errors(checker: str, tmp_path_factory: pytest.TempPathFactory) -> dict[Case,
 
 
 @pytest.mark.parametrize("module", MODULES)
-def test_a_forgotten_tenant_is_reported(errors: dict[Case, str], module: str) -> None:
+def test_a_forgotten_tenant_is_reported(errors: dict[Case, str], module: str, checker: str) -> None:
+    unchecked = COMBINED + UPDATES
+    if module == "one_file":
+        unchecked = COMBINED if checker in {"ty", "pyrefly"} else []
+
     missed = [case.code for case in cases(module) if case.group == "forgotten" and case not in errors]
 
-    only_without_a_stub = [call.removeprefix("await ") for call in forgotten(UPDATES)] + forgotten(UPDATES)
-    assert missed == ([] if module == "one_file" else only_without_a_stub)
+    assert missed == [call.removeprefix("await ") for call in forgotten(unchecked)] + forgotten(unchecked)
 
 
 def test_nothing_else_is_reported(errors: dict[Case, str]) -> None:

@@ -13,7 +13,7 @@ from weaviate.gql.aggregate import AggregateQuery, SelfAggregate
 from weaviate.gql.execute import QueryText, default_settings, run_query
 from weaviate.gql.get import GetQuery
 from weaviate.gql.multi_get import MultiGetQuery
-from weaviate.gql.query import State_contra, Text_co
+from weaviate.gql.query import Needed_co, State_contra, Text_co
 from weaviate.gql.selection import Properties, property_nodes
 from weaviate.types import JsonObject, is_list_or_tuple
 
@@ -65,7 +65,7 @@ class AsyncMultiGetBuilder(MultiGetQuery[JsonObject], AsyncGraphQL[JsonObject]):
     _kind = AsyncGetBuilder
 
 
-class AsyncQuery(Generic[Text_co, State_contra]):
+class AsyncQuery(Generic[Text_co, State_contra, Needed_co]):
     """Creates query builders and sends GraphQL texts."""
 
     def __init__(self, connection: AsyncConnection, *, settings: QuerySettings | None = None) -> None:
@@ -121,23 +121,29 @@ class AsyncQuery(Generic[Text_co, State_contra]):
     @overload
     def multi_get(self, get_builder: Sequence[AsyncGetBuilder]) -> AsyncMultiGetBuilder: ...
     @overload
-    def multi_get(self, get_builder: list[AsyncTypedGet[Any, Any, First]]) -> AsyncTypedMultiGet[list[list[First]]]: ...  # pyright: ignore[reportOverlappingOverload]
+    def multi_get(  # pyright: ignore[reportOverlappingOverload]
+        self, get_builder: list[AsyncTypedGet[Any, Any, First, AnyName, Needed_co]]
+    ) -> AsyncTypedMultiGet[list[list[First]]]: ...
     @overload
     def multi_get(
-        self, get_builder: tuple[HasRows[First], HasRows[Second]]
+        self, get_builder: tuple[HasRows[First, Needed_co], HasRows[Second, Needed_co]]
     ) -> AsyncTypedMultiGet[tuple[list[First], list[Second]]]: ...
     @overload
     def multi_get(
-        self, get_builder: tuple[HasRows[First], HasRows[Second], HasRows[Third]]
+        self, get_builder: tuple[HasRows[First, Needed_co], HasRows[Second, Needed_co], HasRows[Third, Needed_co]]
     ) -> AsyncTypedMultiGet[tuple[list[First], list[Second], list[Third]]]: ...
     @overload
     def multi_get(
-        self, get_builder: tuple[AsyncTypedGet[Any, Any, Any], ...]
+        self, get_builder: tuple[AsyncTypedGet[Any, Any, Any, AnyName, Needed_co], ...]
     ) -> AsyncTypedMultiGet[tuple[list[Any], ...]]: ...
     @overload
-    def multi_get(self, get_builder: list[AsyncTypedGet[Any, Any, Any]]) -> AsyncTypedMultiGet[list[list[Any]]]: ...
+    def multi_get(
+        self, get_builder: list[AsyncTypedGet[Any, Any, Any, AnyName, Needed_co]]
+    ) -> AsyncTypedMultiGet[list[list[Any]]]: ...
     @overload
-    def multi_get(self, get_builder: Sequence[HasRows[First]]) -> AsyncTypedMultiGet[Sequence[list[First]]]: ...
+    def multi_get(
+        self, get_builder: Sequence[HasRows[First, Needed_co]]
+    ) -> AsyncTypedMultiGet[Sequence[list[First]]]: ...
     def multi_get(self, get_builder: Any) -> AsyncMultiGetBuilder | AsyncTypedMultiGet[Any]:
         """Combine several queries for objects into one builder, whose `do()` sends them in one request.
 

@@ -137,6 +137,10 @@ class TypedGetQuery(
 
     _reader: ResultReader | None = None
 
+    if TYPE_CHECKING:
+
+        def __tenancy__(self) -> Any: ...
+
     def __init__(
         self,
         model: type[A],
@@ -332,6 +336,7 @@ class TypedGet(
     if TYPE_CHECKING:
 
         def __checks__(self) -> Checks_co: ...
+        def __tenancy__(self) -> Tenancy_co: ...
 
     # `self: Self` gives both overloads the same `self`. Without it, mypy 2.5 finds them ambiguous for a type variable
     # with `Any` in its bound, and returns `Any`.
@@ -359,8 +364,10 @@ class TypedGet(
         return super().do()
 
 
-class HasRows(Protocol[T]):
+class HasRows(Protocol[T, Tenancy_co]):
     """A query for a typed class whose results are of type `T`."""
+
+    def __tenancy__(self) -> Tenancy_co: ...
 
     def rows(self, answer: JsonObject) -> list[T]:
         """Return the results in the server's response."""

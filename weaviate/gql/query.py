@@ -47,13 +47,16 @@ if TYPE_CHECKING:
     """The strings that clauses take beside a fixed set of values. On a `TypedClient`, it is `Never`."""
     State_contra = typing_extensions.TypeVar("State_contra", contravariant=True, default=Ready)
     """The state in which a query for a multi-tenant class starts."""
+    Needed_co = typing_extensions.TypeVar("Needed_co", covariant=True, default=AnyName)
+    """The state that the queries of `multi_get` must have reached."""
 else:
     Text_co = TypeVar("Text_co", covariant=True)
     State_contra = TypeVar("State_contra", contravariant=True)
+    Needed_co = TypeVar("Needed_co", covariant=True)
 
 
 @upgrade_pickles
-class Query(Generic[Text_co, State_contra]):
+class Query(Generic[Text_co, State_contra, Needed_co]):
     """Creates query builders and sends GraphQL texts."""
 
     def __init__(self, connection: Connection, *, settings: QuerySettings | None = None) -> None:
@@ -113,21 +116,27 @@ class Query(Generic[Text_co, State_contra]):
     @overload
     def multi_get(self, get_builder: Sequence[GetBuilder]) -> MultiGetBuilder: ...
     @overload
-    def multi_get(self, get_builder: list[TypedGet[Any, Any, First]]) -> TypedMultiGet[list[list[First]]]: ...  # pyright: ignore[reportOverlappingOverload]
+    def multi_get(  # pyright: ignore[reportOverlappingOverload]
+        self, get_builder: list[TypedGet[Any, Any, First, AnyName, Needed_co]]
+    ) -> TypedMultiGet[list[list[First]]]: ...
     @overload
     def multi_get(
-        self, get_builder: tuple[HasRows[First], HasRows[Second]]
+        self, get_builder: tuple[HasRows[First, Needed_co], HasRows[Second, Needed_co]]
     ) -> TypedMultiGet[tuple[list[First], list[Second]]]: ...
     @overload
     def multi_get(
-        self, get_builder: tuple[HasRows[First], HasRows[Second], HasRows[Third]]
+        self, get_builder: tuple[HasRows[First, Needed_co], HasRows[Second, Needed_co], HasRows[Third, Needed_co]]
     ) -> TypedMultiGet[tuple[list[First], list[Second], list[Third]]]: ...
     @overload
-    def multi_get(self, get_builder: tuple[TypedGet[Any, Any, Any], ...]) -> TypedMultiGet[tuple[list[Any], ...]]: ...
+    def multi_get(
+        self, get_builder: tuple[TypedGet[Any, Any, Any, AnyName, Needed_co], ...]
+    ) -> TypedMultiGet[tuple[list[Any], ...]]: ...
     @overload
-    def multi_get(self, get_builder: list[TypedGet[Any, Any, Any]]) -> TypedMultiGet[list[list[Any]]]: ...
+    def multi_get(
+        self, get_builder: list[TypedGet[Any, Any, Any, AnyName, Needed_co]]
+    ) -> TypedMultiGet[list[list[Any]]]: ...
     @overload
-    def multi_get(self, get_builder: Sequence[HasRows[First]]) -> TypedMultiGet[Sequence[list[First]]]: ...
+    def multi_get(self, get_builder: Sequence[HasRows[First, Needed_co]]) -> TypedMultiGet[Sequence[list[First]]]: ...
     def multi_get(self, get_builder: Any) -> MultiGetBuilder | TypedMultiGet[Any]:
         """Combine several queries for objects into one builder, whose `do()` sends them in one request.
 

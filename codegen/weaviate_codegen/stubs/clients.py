@@ -25,16 +25,16 @@ def client_classes(sources: Sources) -> Iterator[str]:
         ]
         yield f"\nclass {prefix}TypedClient({plain}):"
         yield f'    """`weaviate.{prefix}Client`, on which type checkers report a forgotten tenant."""\n'
-        yield from _resources(sources, prefix, "NeedsNoTenant", "queries.TenantMissing")
+        yield from _resources(sources, prefix, "NeedsNoTenant", "queries.TenantMissing, Combinable")
         yield from overloads(forms, Checker.OTHERS)
         yield f"\nclass {prefix}TenantClient({typed}):"
         yield '    """The result of `client.with_options(tenant=...)`, for annotations."""\n'
         yield from _resources(sources, prefix, "TypedClass", "queries.Ready")
 
 
-def _resources(sources: Sources, prefix: str, usable: str, state: str) -> Iterator[str]:
+def _resources(sources: Sources, prefix: str, usable: str, states: str) -> Iterator[str]:
     """Yield the resources that know about tenants. `_typing/tenancy.pyi` explains their arguments."""
-    for name, arguments in ("Batch", usable), ("DataObject", usable), ("Query", f"Never, {state}"):
+    for name, arguments in ("Batch", usable), ("DataObject", usable), ("Query", f"Never, {states}"):
         resource = RESOURCES[name]
         attribute = resource.place.removeprefix("Client.")
         sources.homes[prefix + name] = f"weaviate.{resource.modules[bool(prefix)]}"

@@ -234,7 +234,8 @@ def _from_real_overloads(key: str, definitions: Sequence[Signature]) -> list[Sig
 def _with_level_by_position(method: Signature) -> Iterator[Signature]:
     """Yield overloads with which ty and pyrefly check a consistency level that follows a typed class."""
     yield _with_enums(method)
-    yield method.required_keyword("consistency_level", "str")
+    if any(each.default for each in method.parameters):
+        yield method.required_keyword("consistency_level", "str")
     if not method.self_type:
         yield method.required("class_name", "str")
 

@@ -57,6 +57,7 @@ _IMPORTS = {
     "weaviate.gql.searches": "HybridFusion",
     "weaviate.gql.selection": "Properties",
     "weaviate.types": "UUID ClassName JsonObject PydanticModel SequenceNotStr TypedClass",
+    f"{_TYPING}.by_checker": "Combinable",
     f"{_TYPING}.checks": "Method",
     f"{_TYPING}.tenancy": "NeedsNoTenant",
     _TYPING: "checks dicts queries selections tables",
@@ -117,6 +118,8 @@ def _clients(sources: Sources) -> str:
 def _module(docstring: str, lines: Iterable[str], sources: Sources, checker: Checker) -> str:
     """Return a stub with these lines, which imports the names that they use."""
     body = "\n".join(lines) + "\n"
+    if checker is Checker.MYPY:  # no editor reads it, so it needs no values to complete
+        body = re.sub(r"\b(ConsistencyLevel \| LevelName|Backend|Output) \| str\b", "str", body)
     homes = sources.homes | {
         name: home.format(checker=checker.value) for home, names in _IMPORTS.items() for name in names.split()
     }

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import re
-import textwrap
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -114,8 +113,10 @@ class _Callable:
     def lines(self) -> Iterator[str]:
         yield f"\nclass {self.name}(Method{f', Generic{self.parameters}' if self.parameters else ''}):"
         own = (each.on(re.sub(r"^\w+", self.name, each.self_type)) for each in self.signatures)
-        # Without a docstring here, editors show that of the union.
-        yield from overloads([replace(each, name="__call__", docstring="") for each in own], self.checker)
+        calls = [replace(each, name="__call__", docstring="") for each in own]
+        if self.checker is Checker.OTHERS:  # for signature help. Without one, a hover shows the union's text
+            calls[0] = replace(calls[0], docstring=f"{self.signatures[-1].call}\n\n{self.signatures[-1].summary}")
+        yield from overloads(calls, self.checker)
 
 
 class _ResourceWriter:
@@ -230,8 +231,7 @@ class _ResourceWriter:
             if key == "Query.get" and self._checker is Checker.PYRIGHT:  # see `WrittenNames` in for_pyright.pyi
                 table += " | _Selections"
             members.append(f"Also[{table}]" if table in _WITHOUT_RESULTS else f"Table[{table}]")
-        paragraphs = [each for each in method.docstring.split("\n\n") if not each.startswith(">>>")]
-        docstring = "\n\n".join([textwrap.fill(f"`{method.call}`", 108), *paragraphs])
+        docstring = f"{method.call}\n\n{method.docstring}"
         if self._checker is Checker.MYPY:
             yield wrap(f"    {method.name}: {' | '.join([*members[1:], members[0]])}")
         elif self._checker is Checker.PYRIGHT:

@@ -46,7 +46,7 @@ class Signature:
     returns: str
     is_async: bool
     self_type: str = ""
-    docstring: str = field(default="", compare=False)  # those for asyncio only lack the examples
+    docstring: str = field(default="", compare=False)  # without the examples
 
     @property
     def summary(self) -> str:
@@ -57,10 +57,10 @@ class Signature:
 
     @property
     def call(self) -> str:
-        """The name and the parameters with their defaults, without types."""
+        """The name and the parameters with their defaults, without types, for a docstring."""
         untyped = self.typed(**{item.name: "" for item in self.parameters})
         listed = str(untyped.on("")).partition("(self, ")[2].rpartition(") ->")[0]
-        return f"{self.name}({listed.replace(':  = ', '=').replace(': ', '')})"
+        return textwrap.fill(f"`{self.name}({listed.replace(':  = ', '=').replace(': ', '')})`", 108)
 
     def type_of(self, name: str) -> str:
         """Return the type of a parameter, or ""."""
@@ -139,7 +139,7 @@ class Signature:
 def overloads(signatures: Sequence[Signature], checker: Checker, *, is_override: bool = False) -> Iterator[str]:
     """Yield the lines of a method in a class.
 
-    Editors show the docstring of one overload at a time. Only the first has the examples and details, and the last of
+    Editors show the docstring of one overload at a time. Only the first has the details, and the last of
     a clause, which jedi and pyrefly show. No editor reads the stubs for mypy, and pyright shows the docstring of the
     base class for an override.
     """
@@ -224,7 +224,8 @@ def _signature(node: ast.FunctionDef | ast.AsyncFunctionDef) -> Signature:
     ]
     if given.kwarg:
         parameters.append(Parameter(f"**{given.kwarg.arg}", _text(given.kwarg.annotation), None, is_keyword=True))
-    is_async, docstring = isinstance(node, ast.AsyncFunctionDef), ast.get_docstring(node) or ""
+    is_async, paragraphs = isinstance(node, ast.AsyncFunctionDef), (ast.get_docstring(node) or "").split("\n\n")
+    docstring = "\n\n".join(each for each in paragraphs if not each.startswith(">>>"))
     returns = re.sub(r"^Self\w+$", "Self", _text(node.returns))  # a variable such as `SelfGet`
     self_type = parameters[0].type if parameters[0].type.endswith(("[NeedsNoTenant]", "[MultiTenant]")) else ""
     return Signature(node.name, tuple(parameters[1:]), returns, is_async, self_type, docstring)

@@ -15,6 +15,7 @@ from typing_extensions import TypeAliasType
 from weaviate_graphql.arguments import AdditionalText, AdditionalTypo, Sort
 
 from weaviate.classes._typing.checks import Unchecked, Widens
+from weaviate.classes._typing.queries import Ready
 from weaviate.classes.strict import Added, Of, Tagged
 from weaviate.gql.get import LinkTo
 
@@ -103,6 +104,8 @@ Additions: TypeAlias = (
 )
 
 class HasOwner(Protocol[_T_co]): ...
+
+Combinable: TypeAlias = Ready
 
 # Error messages. If no overload fits, mypy names the wrong argument only of the first one that fits roughly.
 

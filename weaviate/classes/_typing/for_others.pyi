@@ -74,6 +74,8 @@ Additions: TypeAlias = (
 
 class HasOwner(Protocol[_T_co]): ...
 
+Combinable: TypeAlias = Any  # with `Ready`, the results for a `TypedGet[Article]` would be unknown
+
 # Error messages
 
 Rough: TypeAlias = Never

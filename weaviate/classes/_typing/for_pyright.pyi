@@ -22,6 +22,7 @@ from typing_extensions import TypeAliasType, TypeVar
 from weaviate_graphql.arguments import AdditionalTypo, Operands, Values
 
 from weaviate.classes._typing.checks import Method, Unchecked, Widens
+from weaviate.classes._typing.queries import Ready
 from weaviate.classes._typing.tenancy import MultiTenant
 from weaviate.classes.strict import Added, Of, Tagged
 from weaviate.data.replication import ConsistencyLevel
@@ -189,6 +190,8 @@ Additions: TypeAlias = (
     _Twice[Added[_Tag, object], Added[object, Widens[_Row, Of[_Tag], _Result]]]
     | Added[_Tag, Widens[_Row, Of[_Tag], _Result]]
 )
+
+Combinable: TypeAlias = Ready
 
 # Error messages
 

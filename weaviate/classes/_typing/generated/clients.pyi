@@ -12,6 +12,7 @@ from weaviate.aio.query import AsyncQuery
 from weaviate.async_client import AsyncClient, AsyncRestT_co
 from weaviate.batch.crud_batch import Batch
 from weaviate.classes._typing import queries
+from weaviate.classes._typing.by_checker import Combinable
 from weaviate.classes._typing.tenancy import NeedsNoTenant
 from weaviate.client import Client, RestT_co
 from weaviate.config import Retry
@@ -27,7 +28,7 @@ class TypedClient(Client[RestT_co]):
     """Import, update and delete many objects and references."""
     data_object: DataObject[NeedsNoTenant]
     """Create, read, update and delete single objects."""
-    query: Query[Never, queries.TenantMissing]
+    query: Query[Never, queries.TenantMissing, Combinable]
     """Search, filter and aggregate objects."""
     @overload
     def with_options(
@@ -40,12 +41,7 @@ class TypedClient(Client[RestT_co]):
         `headers` are added to this client's headers. `retry=False` turns retries off. `tenant` is the default tenant of
         query builders, objects and batches, and `tenant=None` removes the default. `query.raw` and `client.rest` don't
         use the default tenant. `repairs=False` turns off the workarounds for server bugs. The new client has its own
-        batch, which starts with the settings that this client got from `batch.configure`.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.with_options(timeout=(1, 5)).timeout_config
-        (1, 5)"""
+        batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
     def with_options(
         self, *, timeout: TimeoutConfig | None = None,
@@ -78,7 +74,7 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
     """Import, update and delete many objects and references."""
     data_object: AsyncDataObject[NeedsNoTenant]
     """Create, read, update and delete single objects."""
-    query: AsyncQuery[Never, queries.TenantMissing]
+    query: AsyncQuery[Never, queries.TenantMissing, Combinable]
     """Search, filter and aggregate objects."""
     @overload
     def with_options(
@@ -91,12 +87,7 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
         `headers` are added to this client's headers. `retry=False` turns retries off. `tenant` is the default tenant of
         query builders, objects and batches, and `tenant=None` removes the default. `query.raw` and `client.rest` don't
         use the default tenant. `repairs=False` turns off the workarounds for server bugs. The new client has its own
-        batch, which starts with the settings that this client got from `batch.configure`.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.with_options(timeout=(1, 5)).timeout_config
-        (1, 5)"""
+        batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
     def with_options(
         self, *, timeout: TimeoutConfig | None = None,

@@ -39,16 +39,15 @@ from weaviate.config import Retry
 from weaviate.data.crud_data import DataObject
 from weaviate.data.export import AsyncExport, Export
 from weaviate.data.references.crud_references import Reference
-from weaviate.data.replication import ConsistencyLevel
 from weaviate.files.sources import AsyncObjects, ClosedFileOptions, IfExists, Objects, UuidSource, VectorSource
-from weaviate.gql.argument_checker import LevelName, Where
+from weaviate.gql.argument_checker import Where
 from weaviate.gql.query import Query
 from weaviate.gql.selection import Properties
 from weaviate.schema.crud_schema import Schema, Tenant
 from weaviate.schema.properties.crud_properties import Property
 from weaviate.schema.types import ClassSettings, PropertySettings
 from weaviate.types import (
-    AnyDict, Backend, ClassName, JsonObject, Output, PydanticModel, ShardStatus, TimeoutConfig, UUID, VectorInput,
+    AnyDict, ClassName, JsonObject, PydanticModel, ShardStatus, TimeoutConfig, UUID, VectorInput,
 )
 
 _State = TypeVar("_State", bound=queries.TenantMissing, covariant=True)
@@ -90,13 +89,13 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     ) -> responses.BackupCreateResponse: ...
     @overload
     def create(
-        self, backup_id: str, backend: Backend | str, include_classes: BuiltNames[Computed] | Computed,
+        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     def create(
-        self, backup_id: str, backend: Backend | str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
         include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
@@ -123,13 +122,13 @@ class CheckedBackup(Backup, Generic[_KnownName]):
     ) -> responses.BackupRestoreResponse: ...
     @overload
     def restore(
-        self, backup_id: str, backend: Backend | str, include_classes: BuiltNames[Computed] | Computed,
+        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
         **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     def restore(
-        self, backup_id: str, backend: Backend | str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
         **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
@@ -175,13 +174,13 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     ) -> responses.BackupCreateResponse: ...
     @overload
     async def create(
-        self, backup_id: str, backend: Backend | str, include_classes: BuiltNames[Computed] | Computed,
+        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False, *,
         include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
     @overload
     async def create(
-        self, backup_id: str, backend: Backend | str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
         include_users: Sequence[str] | str | None = None, **options: Unpack[ClosedBackupOptions],
     ) -> responses.BackupCreateResponse: ...
@@ -208,13 +207,13 @@ class AsyncCheckedBackup(AsyncBackup, Generic[_KnownName]):
     ) -> responses.BackupRestoreResponse: ...
     @overload
     async def restore(
-        self, backup_id: str, backend: Backend | str, include_classes: BuiltNames[Computed] | Computed,
+        self, backup_id: str, backend: str, include_classes: BuiltNames[Computed] | Computed,
         exclude_classes: Sequence[ClassName] | ClassName | None = None, wait_for_completion: bool = False,
         **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
     @overload
     async def restore(
-        self, backup_id: str, backend: Backend | str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
+        self, backup_id: str, backend: str, include_classes: Sequence[ClassName] | ClassName | None = None, *,
         exclude_classes: BuiltNames[Computed] | Computed, wait_for_completion: bool = False,
         **options: Unpack[ClosedRestoreOptions],
     ) -> responses.BackupRestoreResponse: ...
@@ -606,7 +605,7 @@ class CheckedCluster(Cluster, Generic[_KnownName]):
     ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
     def get_nodes_status(
-        self, class_name: Computed, output: Output | str | None = None,
+        self, class_name: Computed, output: str | None = None,
     ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
     def get_nodes_status(
@@ -620,7 +619,7 @@ class AsyncCheckedCluster(AsyncCluster, Generic[_KnownName]):
     ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
     async def get_nodes_status(
-        self, class_name: Computed, output: Output | str | None = None,
+        self, class_name: Computed, output: str | None = None,
     ) -> responses.ListOf[responses.NodeStatus]: ...
     @overload
     async def get_nodes_status(
@@ -717,19 +716,19 @@ class ReferenceAdd(Method, Generic[_KnownName, _Reference, _Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: Computed, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, *, to_class_name: Computed,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -750,19 +749,19 @@ class ReferenceDelete(Method, Generic[_KnownName, _Reference, _Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: Computed, to_class_name: ClassName | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any], to_uuid: UUID | Model,
         from_class_name: ClassName | None = None, *, to_class_name: Computed,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -784,21 +783,21 @@ class ReferenceUpdate(Method, Generic[_KnownName, _Reference, _Result]):
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: Computed, to_uuids: Sequence[UUID | Model] | UUID | Model,
         from_class_name: ClassName | None = None, to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: Computed,
         to_class_names: Sequence[ClassName] | ClassName | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
         self, from_uuid: UUID | Model, from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model, from_class_name: ClassName | None = None, *,
         to_class_names: BuiltNames[Computed] | Computed,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -1025,7 +1024,7 @@ class DataObjectCreate(Method, Generic[_Result]):
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -1036,7 +1035,7 @@ class DataObjectCreate(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        vector: VectorInput | None = None, consistency_level: str | None = None,
         tenant: str | None = None,
     ) -> _Result: ...
 
@@ -1056,7 +1055,7 @@ class DataObjectUpdate(Method, Generic[_Result]):
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -1067,7 +1066,7 @@ class DataObjectUpdate(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        vector: VectorInput | None = None, consistency_level: str | None = None,
         tenant: str | None = None,
     ) -> _Result: ...
 
@@ -1087,7 +1086,7 @@ class DataObjectReplace(Method, Generic[_Result]):
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -1098,7 +1097,7 @@ class DataObjectReplace(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
-        vector: VectorInput | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        vector: VectorInput | None = None, consistency_level: str | None = None,
         tenant: str | None = None,
     ) -> _Result: ...
 
@@ -1107,7 +1106,7 @@ class DataObjectGetById(Method):
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: Computed, node_name: str | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> NoResult: ...
     @overload
     def __call__(
@@ -1138,7 +1137,7 @@ class AsyncDataObjectGetById(Method):
     def __call__(
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False, *,
         class_name: Computed, node_name: str | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> NoResult: ...
     @overload
     async def __call__(
@@ -1169,7 +1168,7 @@ class DataObjectGet(Method):
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         *, class_name: Computed, node_name: str | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
+        consistency_level: str | None = None, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> NoResult: ...
     @overload
@@ -1218,7 +1217,7 @@ class AsyncDataObjectGet(Method):
     def __call__(
         self, uuid: UUID | None = None, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         *, class_name: Computed, node_name: str | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
+        consistency_level: str | None = None, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
     ) -> NoResult: ...
     @overload
@@ -1268,7 +1267,7 @@ class DataObjectIterate(Method):
         self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        consistency_level: str | None = None,
     ) -> NoResult: ...
     @overload
     def __call__(
@@ -1329,7 +1328,7 @@ class AsyncDataObjectIterate(Method):
         self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        consistency_level: str | None = None,
     ) -> NoResult: ...
     @overload
     def __call__(
@@ -1390,7 +1389,7 @@ class DataObjectExport(Method):
         self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        progress: bool | None = None, consistency_level: str | None = None,
     ) -> NoResult: ...
     @overload
     def __call__(
@@ -1451,7 +1450,7 @@ class AsyncDataObjectExport(Method):
         self, class_name: Computed, *, where: Where | AnyDict | Condition[Any] | None = None, exact: bool = False,
         properties: Sequence[str | Selectable[Any]] | None = None, vectors: bool | Sequence[str] = False,
         tenant: str | None = None, parallel: int = 4, batch_size: int = 1000, resume: str | None = None,
-        progress: bool | None = None, consistency_level: ConsistencyLevel | LevelName | str | None = None,
+        progress: bool | None = None, consistency_level: str | None = None,
     ) -> NoResult: ...
     @overload
     def __call__(
@@ -1515,7 +1514,7 @@ class DataObjectDelete(Method, Generic[_KnownName, _Result]):
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: Computed,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(
@@ -1532,7 +1531,7 @@ class DataObjectExists(Method, Generic[_KnownName, _Result]):
     @overload
     def __call__(
         self, uuid: UUID | Model, class_name: Computed,
-        consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None,
     ) -> _Result: ...
     @overload
     def __call__(

@@ -287,7 +287,11 @@ class data_object_get_by_id(Method, Generic[_Usable]):
     def __call__(
         self: data_object_get_by_id[NeedsNoTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
         with_vector: bool = False, *, class_name: type[A], **options: Unpack[call_options.TenantReadOptions],
-    ) -> A | None: ...
+    ) -> A | None:
+        """`get_by_id(uuid, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+        consistency_level=None, tenant=None)`
+
+        Return the object with this uuid, or None if it does not exist."""
     @overload
     def __call__(
         self: data_object_get_by_id[MultiTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
@@ -311,7 +315,11 @@ class async_data_object_get_by_id(Method, Generic[_Usable]):
         self: async_data_object_get_by_id[NeedsNoTenant], uuid: UUID,
         additional_properties: Sequence[str] | None = None, with_vector: bool = False, *, class_name: type[A],
         **options: Unpack[call_options.TenantReadOptions],
-    ) -> A | None: ...
+    ) -> A | None:
+        """`get_by_id(uuid, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+        consistency_level=None, tenant=None)`
+
+        Return the object with this uuid, or None if it does not exist."""
     @overload
     async def __call__(
         self: async_data_object_get_by_id[MultiTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
@@ -335,7 +343,11 @@ class data_object_get(Method, Generic[_Usable]):
     def __call__(
         self: data_object_get[NeedsNoTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
         with_vector: bool = False, *, class_name: type[A], **options: Unpack[call_options.TenantReadOptions],
-    ) -> A | None: ...
+    ) -> A | None:
+        """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+        consistency_level=None, limit=None, after=None, offset=None, sort=None, tenant=None)`
+
+        Return the object with this uuid."""
     @overload
     def __call__(
         self: data_object_get[NeedsNoTenant], uuid: None = None, additional_properties: Sequence[str] | None = None,
@@ -374,7 +386,11 @@ class async_data_object_get(Method, Generic[_Usable]):
     async def __call__(
         self: async_data_object_get[NeedsNoTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
         with_vector: bool = False, *, class_name: type[A], **options: Unpack[call_options.TenantReadOptions],
-    ) -> A | None: ...
+    ) -> A | None:
+        """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+        consistency_level=None, limit=None, after=None, offset=None, sort=None, tenant=None)`
+
+        Return the object with this uuid."""
     @overload
     async def __call__(
         self: async_data_object_get[NeedsNoTenant], uuid: None = None,
@@ -415,7 +431,11 @@ class data_object_iterate(Method, Generic[_Usable]):
     def __call__(
         self: data_object_iterate[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
         properties: ItemList[Owner, Tag], **options: Unpack[FilteredPages[A]],
-    ) -> Iterator[Result]: ...
+    ) -> Iterator[Result]:
+        """`iterate(class_name, *, where=None, exact=False, properties=None, tenant=None, include=None,
+        batch_size="auto", after=None, consistency_level=None)`
+
+        Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
     def __call__(
         self: data_object_iterate[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
@@ -488,7 +508,11 @@ class async_data_object_iterate(Method, Generic[_Usable]):
     def __call__(
         self: async_data_object_iterate[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
         properties: ItemList[Owner, Tag], **options: Unpack[FilteredPages[A]],
-    ) -> AsyncIterator[Result]: ...
+    ) -> AsyncIterator[Result]:
+        """`iterate(class_name, *, where=None, exact=False, properties=None, tenant=None, include=None,
+        batch_size="auto", after=None, consistency_level=None)`
+
+        Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
     @overload
     def __call__(
         self: async_data_object_iterate[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
@@ -561,7 +585,11 @@ class data_object_export(Method, Generic[_Usable]):
     def __call__(
         self: data_object_export[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
         properties: ItemList[Owner, Tag], **options: Unpack[FilteredBatches[A]],
-    ) -> Export[Result]: ...
+    ) -> Export[Result]:
+        """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
+        batch_size=1000, resume=None, progress=None, consistency_level=None)`
+
+        Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
     def __call__(
         self: data_object_export[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
@@ -636,7 +664,11 @@ class async_data_object_export(Method, Generic[_Usable]):
     def __call__(
         self: async_data_object_export[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
         properties: ItemList[Owner, Tag], **options: Unpack[FilteredBatches[A]],
-    ) -> AsyncExport[Result]: ...
+    ) -> AsyncExport[Result]:
+        """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
+        batch_size=1000, resume=None, progress=None, consistency_level=None)`
+
+        Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
     @overload
     def __call__(
         self: async_data_object_export[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
@@ -719,12 +751,7 @@ class CheckedDataObject(
     ) -> str:
         """Create an object and return its uuid. Without `uuid`, the server chooses a random one.
 
-        Raises `ObjectAlreadyExistsException` if the class has an object with this uuid.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.data_object.create({"title": "Tides"}, "Article", uuid="6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11")
-        '6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11'"""
+        Raises `ObjectAlreadyExistsException` if the class has an object with this uuid."""
     @overload
     def create(
         self, data_object: _Usable, *, uuid: UUID | None = None, vector: VectorInput | None = None,
@@ -764,14 +791,7 @@ class CheckedDataObject(
 
         None removes a property. References in a dict are appended to the stored references. For an object of a typed
         class, only the properties that changed since it was read are sent, and changed references replace the stored
-        references. Raises `UnexpectedStatusCodeException` if the object does not exist.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> uuid = client.data_object.create({"title": "Tides", "words": 3}, "Article")
-        >>> client.data_object.update({"title": "Currents"}, "Article", uuid)
-        >>> client.data_object.get_by_id(uuid, class_name="Article")["properties"]
-        {'title': 'Currents', 'words': 3}"""
+        references. Raises `UnexpectedStatusCodeException` if the object does not exist."""
     @overload
     def update(
         self: DataObject[NeedsNoTenant], data_object: AnyDict | PydanticModel | str | PathLike[str],
@@ -932,12 +952,6 @@ class CheckedDataObject(
     ) -> None:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
     @overload
-    def delete(
-        self: DataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None, *, consistency_level: str,
-        tenant: str | None,
-    ) -> None:
-        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    @overload
     def exists(
         self: DataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
@@ -971,12 +985,6 @@ class CheckedDataObject(
     def exists(
         self: DataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None,
         consistency_level: dicts.Level | None, tenant: str | None,
-    ) -> bool:
-        """Return True if the object exists on the server."""
-    @overload
-    def exists(
-        self: DataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None, *, consistency_level: str,
-        tenant: str | None,
     ) -> bool:
         """Return True if the object exists on the server."""
 
@@ -1201,12 +1209,6 @@ class AsyncCheckedDataObject(
     ) -> None:
         """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
     @overload
-    async def delete(
-        self: AsyncDataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None, *,
-        consistency_level: str, tenant: str | None,
-    ) -> None:
-        """Delete an object: `delete(uuid, "Article")`, or `delete(article)` for an object of a typed class."""
-    @overload
     async def exists(
         self: AsyncDataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None = None,
         consistency_level: dicts.Level | None = None, *, tenant: str | None,
@@ -1242,12 +1244,6 @@ class AsyncCheckedDataObject(
         consistency_level: dicts.Level | None, tenant: str | None,
     ) -> bool:
         """Return True if the object exists on the server."""
-    @overload
-    async def exists(
-        self: AsyncDataObject[NeedsNoTenant], uuid: UUID | Model, class_name: ClassName | None, *,
-        consistency_level: str, tenant: str | None,
-    ) -> bool:
-        """Return True if the object exists on the server."""
 
 if not TYPE_CHECKING:
     class AsyncCheckedDataObject(AsyncDataObject): ...
@@ -1266,7 +1262,10 @@ class query_get(Method, Generic[_State]):
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
         properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
+        """`get(class_name, properties=None)`
+
+        Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
     def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult: ...
     @overload
@@ -1307,7 +1306,10 @@ class async_query_get(Method, Generic[_State]):
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
         properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
+        """`get(class_name, properties=None)`
+
+        Create a query that returns the objects of a class, with the selected `properties`."""
     @overload
     def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult: ...
     @overload
@@ -1342,7 +1344,10 @@ class async_query_get(Method, Generic[_State]):
 
 class query_aggregate(Method, Generic[_State]):
     @overload
-    def __call__(self, class_name: str) -> NoResult: ...
+    def __call__(self, class_name: str) -> NoResult:
+        """`aggregate(class_name)`
+
+        Create a query for metrics of a class: counts, means, most frequent values."""
     @overload
     def __call__(
         self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
@@ -1356,7 +1361,10 @@ class query_aggregate(Method, Generic[_State]):
 
 class async_query_aggregate(Method, Generic[_State]):
     @overload
-    def __call__(self, class_name: str) -> NoResult: ...
+    def __call__(self, class_name: str) -> NoResult:
+        """`aggregate(class_name)`
+
+        Create a query for metrics of a class: counts, means, most frequent values."""
     @overload
     def __call__(
         self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
@@ -1425,12 +1433,7 @@ class CheckedClient(Client[RestT_co]):
         `headers` are added to this client's headers. `retry=False` turns retries off. `tenant` is the default tenant of
         query builders, objects and batches, and `tenant=None` removes the default. `query.raw` and `client.rest` don't
         use the default tenant. `repairs=False` turns off the workarounds for server bugs. The new client has its own
-        batch, which starts with the settings that this client got from `batch.configure`.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.with_options(timeout=(1, 5)).timeout_config
-        (1, 5)"""
+        batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
     def with_options(
         self: queries.HasTypedClient[_Client], *, timeout: TimeoutConfig | None = None,
@@ -1459,12 +1462,7 @@ class AsyncCheckedClient(AsyncClient[AsyncRestT_co]):
         `headers` are added to this client's headers. `retry=False` turns retries off. `tenant` is the default tenant of
         query builders, objects and batches, and `tenant=None` removes the default. `query.raw` and `client.rest` don't
         use the default tenant. `repairs=False` turns off the workarounds for server bugs. The new client has its own
-        batch, which starts with the settings that this client got from `batch.configure`.
-
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.with_options(timeout=(1, 5)).timeout_config
-        (1, 5)"""
+        batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
     def with_options(
         self: queries.HasTypedClient[_Client], *, timeout: TimeoutConfig | None = None,
