@@ -137,7 +137,7 @@ def errors(checker: str, tmp_path_factory: pytest.TempPathFactory) -> dict[Case,
     folder, places = tmp_path_factory.mktemp("tenants"), dict[tuple[str, int], Case]()
     write_modules(folder)
     for module in MODULES:
-        lines = START.format(module).splitlines()
+        lines = list[str](START.format(module).splitlines())
         for case in cases(module):
             lines.append(f"async def case_{len(lines)}(client: {case.client}) -> None: {case.code}")
             places[f"use_{module}.py", len(lines)] = case
