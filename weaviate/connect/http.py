@@ -11,7 +11,7 @@ import os
 import sys
 import threading
 import zlib
-from contextlib import closing
+from contextlib import closing, contextmanager
 from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeAlias
@@ -20,21 +20,23 @@ import httpcore2
 
 from weaviate._core.arguments import release_numbers
 from weaviate.config import MAX_CONNECTIONS
-from weaviate.connect.network import Network, default_headers
+from weaviate.connect.encoding import USER_AGENT, ServerUrl
+from weaviate.connect.network import Network, default_headers, needs_no_proxy
 from weaviate.connect.pool import KEEP_ALIVE, Exchange, Head, IdleConnections
 from weaviate.connect.streams import Backend, is_end_of_wait
 from weaviate.connect.transport import Response, request_error, short_waits, shortest, too_large_error
+from weaviate.exceptions import WeaviateConnectionError
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Generator
     from ssl import SSLContext
 
+    import httpx2
+
     from weaviate.connect.async_streams import AsyncBackend
-    from weaviate.connect.encoding import ServerUrl
     from weaviate.connect.pool import RawResponse
     from weaviate.connect.speedups import HttptoolsConnection
     from weaviate.connect.transport import Deadline, Request
-    from weaviate.exceptions import WeaviateConnectionError
 
 
 _OLDEST_HTTPTOOLS = (0, 6, 3)
@@ -316,3 +318,26 @@ class _H11Connection(BaseH11Connection):
 
 
 _Connection: TypeAlias = "_H11Connection | HttptoolsConnection"
+
+
+@contextmanager
+def open_url(url: str) -> Generator[httpx2.Response]:
+    """Send a GET request to any URL, and follow redirects. The response is a stream: its body is not read yet.
+
+    Raises `WeaviateConnectionError` if the request fails, if the status is 4xx or 5xx, or if reading the body fails.
+    """
+    import httpx2
+
+    context = Network(trust_env=True).ssl_context()
+    try:
+        parts = httpx2.URL(url)
+        direct = needs_no_proxy(ServerUrl.parse(f"{parts.scheme}://{parts.netloc.decode()}"))
+        with (
+            httpx2.Client(verify=context, follow_redirects=True, timeout=60, trust_env=not direct) as client,
+            client.stream("GET", url, headers=[USER_AGENT]) as response,
+        ):
+            if response.is_error:
+                raise WeaviateConnectionError(f"GET {url} failed with status {response.status_code}")
+            yield response
+    except (httpx2.HTTPError, httpx2.InvalidURL) as error:
+        raise WeaviateConnectionError(f"GET {url} failed: {error or type(error).__name__}") from error

@@ -63,7 +63,7 @@ async def json_object_async(value: Any, argument: str) -> Mapping[str, Any]:
 def fetch(url: str, deadline: Deadline) -> Response:
     """Send a GET request to any URL, through the proxy of the environment, and follow redirects.
 
-    This does not use `network.open_url`, because `httpx2.Client` has no total deadline, so a slow server could block
+    This does not use `http.open_url`, because `httpx2.Client` has no total deadline, so a slow server could block
     forever.
     """
     from weaviate.connect.http import HttpTransport

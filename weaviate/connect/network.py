@@ -5,19 +5,16 @@ from __future__ import annotations
 import ipaddress
 import os
 import ssl
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from typing import TYPE_CHECKING, cast
 
 from weaviate._core.arguments import check_type, path_text, type_name
 from weaviate.connect.encoding import USER_AGENT, ServerUrl
-from weaviate.exceptions import WeaviateConnectionError
 from weaviate.types import is_mapping
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Mapping
-
-    import httpx2
 
     from weaviate.types import Certificate, Proxies, Verify
 
@@ -208,29 +205,6 @@ def explain_tls_error(error: BaseException | None, server: str, proxy: str | Non
         speaker = f"the proxy {proxy}" if proxy else "the server"
         return f"{speaker} speaks http, not https. Use {(proxy or server).replace('https:', 'http:', 1)}"
     return None
-
-
-@contextmanager
-def open_url(url: str) -> Generator[httpx2.Response]:
-    """Send a GET request to any URL, and follow redirects. The response is a stream: its body is not read yet.
-
-    Raises `WeaviateConnectionError` if the request fails, if the status is 4xx or 5xx, or if reading the body fails.
-    """
-    import httpx2
-
-    context = Network(trust_env=True).ssl_context()
-    try:
-        parts = httpx2.URL(url)
-        direct = needs_no_proxy(ServerUrl.parse(f"{parts.scheme}://{parts.netloc.decode()}"))
-        with (
-            httpx2.Client(verify=context, follow_redirects=True, timeout=60, trust_env=not direct) as client,
-            client.stream("GET", url, headers=[USER_AGENT]) as response,
-        ):
-            if response.is_error:
-                raise WeaviateConnectionError(f"GET {url} failed with status {response.status_code}")
-            yield response
-    except (httpx2.HTTPError, httpx2.InvalidURL) as error:
-        raise WeaviateConnectionError(f"GET {url} failed: {error or type(error).__name__}") from error
 
 
 def _check_proxies(proxies: object) -> Proxies | None:

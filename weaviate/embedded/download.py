@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import IO, TYPE_CHECKING, cast
 from urllib.parse import urlsplit, urlunsplit
 
-from weaviate.connect.network import open_url
+from weaviate.connect.http import open_url
 from weaviate.embedded.options import LATEST, release_tag
 from weaviate.exceptions import WeaviateConnectionError, WeaviateStartUpError
 

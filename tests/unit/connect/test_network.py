@@ -22,8 +22,8 @@ from tests.support.loopback import CERTIFICATES, Loopback, respond, server_conte
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl
-from weaviate.connect.http import HttpTransport
-from weaviate.connect.network import Network, open_url
+from weaviate.connect.http import HttpTransport, open_url
+from weaviate.connect.network import Network
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
 AUTHORITY = str(CERTIFICATES / "authority.pem")
