@@ -281,9 +281,8 @@ class Delivery:
         answers = yield from silence.corrected(answers)
         following = self._mark_stored([item for item, _, reason in answers if reason is None])
         _mark_doubtful([item for item, _, reason in answers if reason is not None and is_after_storing(reason)])
-        rejected = {item: reason for item, _, reason in answers if reason is not None}
-        for item in outdated(chunk.items):
-            rejected.pop(item, None)
+        replaced = set(outdated(chunk.items))
+        rejected = {item: reason for item, _, reason in answers if reason is not None and item not in replaced}
         with_new_key = yield from renew_provider_keys(self._connection, chunk, rejected)
         if with_new_key:
             following.append(replace(chunk, items=list(with_new_key), rejections=chunk.rejections + 1, is_renewed=True))
@@ -305,7 +304,6 @@ class Delivery:
             self._retries.refund(1)
             self._result.by_item |= {item.sequence: result for item, result, _ in answers}
         self._result.add_final(final)
-        _mark_doubtful(unclear)
         if again:
             following += yield from self._send_again(chunk, again)
         if unclear:

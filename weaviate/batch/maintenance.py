@@ -215,7 +215,7 @@ class Deletion:
         if wider is None:
             deletion = replace(self, where=rest_where(by_uuids(uuids)))
         else:
-            deletion, _ = yield from replace(self, where=wider, warns=False)._with_workarounds(among=uuids)
+            deletion, _ = yield from replace(self, where=wider)._with_workarounds(among=uuids)
         if dry_run:
             return (yield from deletion._dry_run())
         return (yield from deletion._send())

@@ -19,7 +19,7 @@ from weaviate._server.error_texts import (
     waits_for,
 )
 from weaviate._server.objects import get_object, is_stored, object_exists
-from weaviate.batch.items import STORED
+from weaviate.batch.items import STORED, Item
 from weaviate.connect.flow import Together
 from weaviate.connect.message_api import batch_errors
 from weaviate.exceptions import WeaviateBaseError
@@ -28,7 +28,6 @@ from weaviate.types import is_list, is_object
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping, Sequence
 
-    from weaviate.batch.items import Item
     from weaviate.batch.settings import WeaviateErrorRetryConf
     from weaviate.batch.sizing import Sizer
     from weaviate.connect.connection import BaseConnection
@@ -40,7 +39,7 @@ if TYPE_CHECKING:
 # Read the result of each item from a response, and decide which rejected items to retry
 
 
-Answer: TypeAlias = tuple["Item", "JsonObject", str | None]
+Answer: TypeAlias = tuple[Item, "JsonObject", str | None]
 """A tuple of an item, its result in the format of the REST API, and the error message in that result or None."""
 
 _STORED = b'"result":{"status":"SUCCESS"}'

@@ -363,8 +363,6 @@ class ItemQueue:
 
         Return None if neither object is known to have failed.
         """
-        if not self._failed_uuids:
-            return None
         with self._lock:
             if reference.class_name in self._failed_uuids.get((reference.uuid, reference.tenant), ()):
                 return f"{reference.class_name} {reference.uuid}"

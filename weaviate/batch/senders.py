@@ -164,19 +164,15 @@ def renew(connection: BaseConnection, items: Sequence[Item], *, keeps_login: boo
     If a function fails, its caller's items stay as they are. If it fails for all callers, its error is raised.
     """
     renewed: dict[object, Sender] = {}
-    senders = {_identity(item.sender): item.sender for item in items if item.sender}
-    for number, (identity, sender) in enumerate(senders.items(), 1):
+    senders = {item.sender.caller: item.sender for item in items if item.sender}
+    for number, (caller, sender) in enumerate(senders.items(), 1):
         try:
-            renewed[identity] = yield InContext(_renewed(connection, sender, keeps_login=keeps_login), sender.context)
+            renewed[caller] = yield InContext(_renewed(connection, sender, keeps_login=keeps_login), sender.context)
         except AuthenticationFailedException:
             if number == len(senders) and not renewed:
                 raise
     for item in items:
-        item.sender = item.sender and renewed.get(_identity(item.sender), item.sender)
-
-
-def _identity(sender: Sender) -> object:
-    return sender.caller, sender.credentials
+        item.sender = item.sender and renewed.get(item.sender.caller, item.sender)
 
 
 def _renewed(connection: BaseConnection, sender: Sender, *, keeps_login: bool) -> Steps[Sender]:
