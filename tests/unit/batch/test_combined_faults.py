@@ -4,15 +4,20 @@ from contextlib import suppress
 
 import pytest
 
-from tests.support.definitions import ONE, THREE, TWO
-from tests.support.stand_ins import answer, connection_over
+from tests.support.definitions import ONE, THREE, TWO, uid
+from tests.support.stand_ins import ScriptedTransport, answer, connection_over
 from tests.unit.batch.fault_server import FaultServer, batch_on
 from weaviate import Retry, WeaviateErrorRetryConf
 from weaviate.batch import Batch
-from weaviate.exceptions import ResponseCannotBeDecodedException, WeaviateBaseError
+from weaviate.connect.transport import connection_error
+from weaviate.exceptions import (
+    ResponseCannotBeDecodedException,
+    WeaviateBaseError,
+)
 
 INVALID = "invalid text property 'n' on class 'Article': not a string"
 TOO_LONG = "connection to Cohere failed with status: 400 error: the text is too long"
+RATE_LIMIT = "connection to Cohere failed with status: 429 error: too many requests"
 LARGE_RESPONSE = ResponseCannotBeDecodedException("The response is too large", answer(200))
 RETRY_ALL = {"weaviate_error_retries": WeaviateErrorRetryConf(2)}
 
@@ -457,3 +462,110 @@ def test_a_rejection_does_not_end_the_doubt_about_an_earlier_attempt(make_batch,
     add(batch, ONE)
 
     assert outcome(batch) == expected
+
+
+# Sizes and limits
+
+
+@pytest.mark.parametrize("reason", [TOO_LONG, RATE_LIMIT])
+def test_objects_that_a_provider_rejects_together_are_sent_in_halves(make_batch, reason):
+    server = Server([reason] * 4)
+    batch = make_batch(server)
+
+    add(batch, *map(uid, range(4)))
+    batch.flush()
+
+    assert list(map(len, server.sent)) == [4, 2, 2]
+
+
+def test_a_size_that_was_too_large_is_not_tried_again(make_batch):
+    server = Server("413")
+    batch = make_batch(server)
+
+    for _ in range(2):
+        add(batch, ONE, TWO)
+        batch.flush()
+
+    assert list(map(len, server.sent)) == [2, 1, 1, 1, 1]
+
+
+def test_without_retries_a_timeout_is_reported(make_batch):
+    batch = make_batch(Server("timeout"), retry=None)
+
+    add(batch, ONE)
+
+    assert outcome(batch) == (0, 0, 1)
+
+
+def test_references_do_not_count_as_objects_per_minute(make_batch, clock):
+    batch = make_batch(Server(), objects_per_minute=1)
+
+    add(batch, ONE)
+    refer(batch)
+
+    assert (outcome(batch), clock.slept) == ((2, 0, 0), [])
+
+
+def test_a_paced_flush_that_runs_out_of_time_keeps_both_halves_of_a_request(make_batch):
+    batch = make_batch(Server("413", "503"), objects_per_minute=60_000)
+    add(batch, ONE, TWO)
+
+    batch.flush(timeout=1)
+
+    assert outcome(batch) == (2, 0, 0)
+
+
+def test_a_flush_with_a_timeout_keeps_the_shorter_timeouts_of_the_client(make_batch):
+    server = ScriptedTransport([answer(200, [])])
+    batch = make_batch(server)
+    add(batch, ONE)
+
+    batch.flush(timeout=60)
+
+    assert (server.deadlines[0].connect, server.deadlines[0].read) == (2, 5)
+
+
+def test_a_flush_that_runs_out_of_time_while_a_stalled_server_is_awaited_keeps_its_objects(make_batch):
+    class Stalled(Server):
+        def send(self, request, deadline):
+            if self.objects:
+                self.deadlines.append(deadline.at)
+                raise connection_error("timed out", "ConnectTimeout", sent=False)
+            return super().send(request, deadline)
+
+    server = Stalled()
+    batch = make_batch(server)
+    add(batch, ONE)
+    with batch:
+        batch.flush(timeout=40)
+
+        add(batch, TWO)
+        batch.flush(timeout=40)
+
+        assert batch.snapshot().pending == 1
+        assert None not in server.deadlines
+        batch.empty_objects()
+
+
+@pytest.mark.parametrize("callback", [None, list])
+def test_each_stored_request_gives_back_one_retry_of_the_budget(make_batch, callback):
+    server = Server("500", "500", "", "500", "500", "500")
+    batch = make_batch(server, retry=Retry(budget=3), timeout_retries=0, callback=callback)
+    add(batch, ONE)
+    batch.flush()
+
+    add(batch, TWO)
+
+    with pytest.raises(WeaviateBaseError, match="retry budget"):
+        batch.flush()
+    assert len(server.batches) == 6
+
+
+def test_objects_per_minute_limits_the_objects_of_one_request(make_batch):
+    server = Server()
+    batch = make_batch(server, objects_per_minute=60, batch_size=None)
+
+    add(batch, ONE, TWO)
+    batch.flush()
+
+    assert server.sent == [[ONE], [TWO]]

@@ -3,6 +3,7 @@
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextvars import ContextVar, copy_context
+from itertools import count
 
 import pytest
 
@@ -22,7 +23,7 @@ class Service(FaultServer):
     def __init__(self, key, *plan, clock=None, **more_headers):
         super().__init__(*plan)
         self.writes = []
-        self.has_rejected = False
+        self.rejections = 0
         headers = check_given_headers({"authorization": key, **more_headers}.items())
         self.batch = Batch(connection_over(self, clock=clock, retry=Retry(), headers=headers))
         self.batch.configure(batch_size=None, dynamic=False, callback=None)
@@ -31,7 +32,7 @@ class Service(FaultServer):
         self.headers = dict(request.headers)
         key = self.headers["authorization"]
         if key.startswith("old"):
-            self.has_rejected = True
+            self.rejections += 1
             return answer(401)
         self.before_batch = lambda items: self.writes.extend((key, item["properties"]["by"]) for item in items)
         return super().send(request, deadline)
@@ -70,7 +71,7 @@ def test_threads_with_equal_context_variables_keep_their_own_keys():
 @pytest.mark.parametrize(("old", "own"), [("old", "nobody"), ("old-{}", "ben")], ids=["shared key", "own keys"])
 def test_a_thread_does_not_lend_its_key_when_that_of_another_thread_is_renewed(old, own):
     local = threading.local()
-    service = Service(lambda: getattr(local, "key", "nobody") if service.has_rejected else old.format(local.key))
+    service = Service(lambda: getattr(local, "key", "nobody") if service.rejections else old.format(local.key))
 
     in_two_threads(service, local)
     service.batch.flush()
@@ -126,7 +127,7 @@ def test_a_new_key_for_a_provider_leaves_the_key_for_weaviate_alone(fault):
 
 @pytest.mark.parametrize("known", ["ann", "ben"])
 def test_a_user_whose_key_is_not_renewed_gets_no_other_key(known):
-    service = Service(lambda: {known: known}[user.get()] if service.has_rejected else "old")
+    service = Service(lambda: {known: known}[user.get()] if service.rejections else "old")
     service.add_as("ann")
     service.add_as("ben")
 
@@ -152,8 +153,69 @@ def test_a_rejection_is_final_unless_a_new_key_may_help(rejection, later_keys):
 
 
 def test_if_no_key_is_renewed_the_error_is_that_of_the_function():
-    service = Service(lambda: {}[user.get()] if service.has_rejected else "old")
+    service = Service(lambda: {}[user.get()] if service.rejections else "old")
     service.add_as("ann")
 
     with pytest.raises(AuthenticationFailedException, match="KeyError"):
         service.batch.flush()
+
+
+@pytest.mark.parametrize(("names", "key"), [(["ann"], "ann"), (["ann", "ben"], "shared")])
+def test_the_lookups_after_a_timeout_have_a_key_that_all_their_users_have(names, key):
+    service = Service("service", "timeout", provider=lambda: user.get() if service.batches else "shared")
+    keys = set()
+    service.before_lookup = lambda _: keys.add(service.headers["provider"])
+
+    for name in names:
+        service.add_as(name)
+    service.batch.flush()
+
+    assert keys == {key}
+
+
+def test_a_retry_has_the_earlier_key_if_the_function_fails():
+    service = Service("ann", "503", provider=["first"].pop)
+
+    service.add("ann")
+    service.batch.flush()
+
+    assert (len(service.objects), service.headers["provider"]) == (1, "first")
+
+
+def test_the_second_half_of_a_request_is_sent_after_the_first_was_split_by_users():
+    service = Service("service", "413", "503", provider=lambda: user.get() if service.batches else "shared")
+
+    for name in "ann", "ben", "cem", "dan":
+        service.add_as(name)
+    service.batch.flush()
+
+    assert len(service.objects) == 4
+
+
+def test_a_new_trace_id_is_no_reason_to_send_a_rejected_key_again():
+    numbers = count()
+    service = Service(lambda: "old", traceparent=lambda: str(next(numbers)))
+    service.add("ann")
+
+    with pytest.raises(WeaviateBaseError, match="401"):
+        service.batch.flush()
+
+    assert service.rejections == 1
+
+
+def test_an_object_that_meets_a_rate_limit_is_retried_beside_one_that_gets_a_new_key():
+    service = Service("ann", provider=["third", "second", "first"].pop)
+    statuses = [401, 429]
+
+    def store(item):
+        if not statuses:
+            return FaultServer._store(service, item)
+        message = f"connection to Cohere failed with status: {statuses.pop(0)} error: no"
+        return {"result": {"errors": {"error": [{"message": message}]}}}
+
+    service._store = store
+    service.add("ann")
+    service.add("ann")
+    service.batch.flush()
+
+    assert len(service.objects) == 2

@@ -2,10 +2,10 @@
 
 import pytest
 
-from tests.support.definitions import uid
+from tests.support.definitions import prop, uid
 from tests.support.filtered_writes import Notes, all_of, any_of, each_write, negated, where
 from tests.support.stand_ins import answer
-from weaviate.exceptions import QueryValueError, WeaviateQueryError
+from weaviate.exceptions import QueryValueError, UnexpectedStatusCodeException, WeaviateQueryError
 from weaviate.local.server_settings import Settings
 
 pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
@@ -100,6 +100,7 @@ ROWS = [{"id": uid(0), "n": 9}]
         ({}, {"where": FIRST}, "changes is empty"),
         (ROWS, {"where": FIRST}, "one dict of new values, list was"),
         (ROWS, {"all_objects": True}, "one dict"),
+        (ROWS, {"tenant": 1}, "^tenant must"),
         (ROWS, {"exact": True}, "rows find their objects"),
         (b"rows", {}, "changes must be a dict"),
     ],
@@ -251,3 +252,64 @@ def test_a_text_that_stands_for_null_leaves_the_matches_alone(notes):
     result = notes.client.batch.update_objects("Note", {"n": "-"}, where=FIRST, tenant="a", null="-")
 
     assert (result.unchanged, notes.changed()) == (1, [])
+
+
+def test_an_update_has_the_values_that_its_columns_are_converted_to(notes):
+    notes.client.batch.update_objects("Note", {"n": "7"}, where=FIRST, tenant="a")
+
+    (note,) = notes.client.data_object.iterate("Note", where=where("n", "Equal", 7), tenant="a")
+    assert note["id"] == uid(0)
+
+
+def test_a_filter_may_have_a_single_value_in_place_of_a_list(notes):
+    assert notes.delete(where("n", "ContainsAny", 1)) == [1]
+
+
+def test_an_exact_delete_by_a_field_needs_one_search(notes):
+    notes.direct.schema.property.create("Note", prop("file", "text", tokenization="field"))
+    notes.put(4, "sea", file="a.pdf")
+
+    assert notes.delete(all_of(where("file", "Equal", "a.pdf"), LATER), exact=True) == [4]
+    assert sum(b"{Get{" in (request.content or b"") for request in notes.requests) == 1
+
+
+def test_a_forbidden_delete_stays_forbidden_if_messages_are_blocked():
+    notes = Notes(["sea"], query_api="search", answers={"/v1/batch/": answer(403), "BatchDelete": answer(404)})
+
+    with pytest.raises(UnexpectedStatusCodeException, match="403"):
+        notes.delete(FIRST)
+
+
+class ExpiredNotes(Notes):
+    """The first of two notes has expired, and queries hide it."""
+
+    def __init__(self):
+        super().__init__(["sea", "sea"])
+        self.direct.schema.property.create("Note", prop("until", "date"))
+        expiry = {"enabled": True, "deleteOn": "until", "defaultTtl": 0, "filterExpiredObjects": True}
+        self.direct.schema.update_config("Note", {"objectTtlConfig": expiry})
+        self.put(0, "sea", until="2020-01-01T00:00:00Z")
+
+
+def test_a_filter_that_needs_a_check_deletes_expired_objects_but_does_not_update_them():
+    given = all_of(SEA, where("text", "IsNull", False))
+
+    assert ExpiredNotes().delete(given, exact=True) == [0, 1]
+    with pytest.warns(UserWarning, match="can't check them"):
+        assert ExpiredNotes().update(given) == [1]
+
+
+def test_the_key_of_a_tenant_updates_its_expired_objects_with_all_others():
+    notes = ExpiredNotes()
+    notes.answers["/v1/objects?"] = answer(403, {"error": [{"message": "forbidden action"}]})
+
+    assert notes.update(None, all_objects=True) == [0, 1]
+
+
+def test_an_update_warns_before_it_may_leave_a_wrong_vector(notes):
+    notes.answers["/schema"] = answer(403)
+
+    with pytest.raises(UserWarning, match="Without the permissions"):
+        notes.update(FIRST)
+
+    assert notes.changed() == []

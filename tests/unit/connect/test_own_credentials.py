@@ -11,7 +11,6 @@ from tests.support.stand_ins import ScriptedLocalMode, answer
 from tests.unit.connect.login_world import TOKEN_ENDPOINT, WEAVIATE, World, failing, status
 from weaviate import AuthApiKey, AuthBearerToken, AuthClientPassword
 from weaviate.exceptions import (
-    AuthenticationFailedException,
     QueryValueError,
     UnauthorizedException,
     WeaviateConnectionError,
@@ -195,7 +194,7 @@ class Roles(ScriptedLocalMode):
         return answer(200, {"classes": [{"class": name, "properties": [prop("title", "text")]}]})
 
     def client(self, key):
-        config = weaviate.Config(validation="schema", retry=None)
+        config = weaviate.Config(validation="schema", retry=weaviate.Retry(base=1e-9, cap=1e-9))
         return weaviate.Client(
             WEAVIATE, additional_headers={"Authorization": key}, transport=self, additional_config=config
         )
@@ -213,12 +212,35 @@ def test_a_copy_for_another_user_does_not_see_the_cached_classes():
         ask(client.with_options(headers={"Authorization": "ben"}))
 
 
-def test_a_caller_whose_function_fails_learns_nothing_from_the_cache():
-    keys = ["ann"]
-    client = Roles().client(lambda: keys[0])
+def test_a_caller_whose_function_fails_once_does_not_see_the_classes_of_the_caller_before():
+    errors = []
+
+    def key():
+        if errors:
+            raise errors.pop()
+        return name
+
+    name = "ann"
+    client = Roles().client(key)
     ask(client)
 
-    keys.clear()
+    name = "ben"
+    errors.append(OSError())
 
-    with pytest.raises(AuthenticationFailedException):
-        client.query.get("Secret", ["titel"]).do()
+    with pytest.raises(QueryValueError, match="Secret"):
+        ask(client)
+
+
+def test_a_user_with_a_function_has_an_entry_in_the_cache_for_each_class():
+    server = ScriptedLocalMode()
+    config = weaviate.Config(query_api="search")
+    client = weaviate.Client(WEAVIATE, AuthApiKey(lambda: "ann"), transport=server, additional_config=config)
+    rows = {"Book": {"size": "large"}, "Shoe": {"size": 42}}
+    for name, row in rows.items():
+        client.data_object.create(row, name)
+
+    for _ in range(2):
+        server.requests.clear()
+        assert {name: client.query.get(name, ["size"]).do()["data"]["Get"][name][0] for name in rows} == rows
+
+    assert len(server.requests) == 2

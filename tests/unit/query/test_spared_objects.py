@@ -11,8 +11,10 @@ from graphql import Visitor, parse, print_ast, value_from_ast_untyped, visit
 
 from tests.support.definitions import prop
 from tests.support.filtered_writes import Notes, all_of, any_of, each_write, negated, where
-from tests.support.stand_ins import answer
-from weaviate.exceptions import QueryValueError
+from tests.support.stand_ins import answer, connection_over
+from weaviate import Retry
+from weaviate.batch import Batch
+from weaviate.exceptions import QueryValueError, UnexpectedStatusCodeException
 from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.where import where_node
 from weaviate.local.server_settings import Settings
@@ -193,6 +195,37 @@ def test_a_filter_that_no_wrong_index_misleads_is_sent_as_it_is(given):
     assert json.loads(notes.requests[-1].content)["match"]["where"] == given
 
 
+def test_an_update_gets_its_workaround_after_all_when_a_starting_node_is_ready(clock):
+    class Starting(WrongIndexes):
+        def script(self, request, send):
+            if self.uuids and sum(clock.slept) < 20 and ("graphql" in request.target or "ready" in request.target):
+                is_lookup = any(word in (request.content or b"") for word in (b"Aggregate", b"sort:"))
+                return answer(403 if is_lookup else 503)
+            return super().script(request, send)
+
+    notes = Starting((None, None), ("?", None))
+    connection = connection_over(notes, clock=clock, retry=Retry())
+    connection.server_version, connection.apis.choice = "1.39.0", "graphql"
+
+    Batch(connection).update_objects("Note", {"n": -1}, where=IS_NULL, tenant="a")
+
+    assert notes.changed() == [0]
+
+
+def test_a_filter_that_the_server_rejects_has_the_server_s_error():
+    notes = WrongIndexes()
+
+    for given in negated(NEAR), where("len(year)", "NotEqual", 1):
+        with pytest.raises(UnexpectedStatusCodeException):
+            notes.delete(given)
+
+
+def test_an_iteration_finds_the_unindexed_objects_of_its_tenant():
+    notes = WrongIndexes((None, UNINDEXED))
+
+    assert len(list(notes.client.data_object.iterate("Note", where=IS_NULL, tenant="a"))) == 1
+
+
 def test_a_stale_list_of_texts_is_spared():
     class Lists(WrongIndexes):
         def as_indexed(self, given):
@@ -268,7 +301,11 @@ def test_it_is_refused_if_the_area_has_more_places_than_a_search_returns(write, 
 
 
 def test_it_is_not_refused_if_its_matches_are_seen_to_be_outside():
-    assert LostPlaces(9, 0, 0, settings=Settings(maximum_results=2)).delete(negated(NEAR)) == [0]
+    notes = LostPlaces(9, 0, 0, settings=Settings(maximum_results=2))
+
+    assert notes.delete(negated(NEAR)) == [0]
+    # An unsorted query by a negated filter can make a server discard an object that is being written.
+    assert all(b"sort:" in each.content for each in notes.requests if b"operator:Not" in (each.content or b""))
 
 
 def test_without_the_search_of_an_area_only_a_delete_inside_it_goes_on():
