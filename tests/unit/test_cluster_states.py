@@ -381,7 +381,9 @@ def test_status_200_for_head_means_that_an_object_exists(call):
 
 @pytest.mark.parametrize(("level", "found"), [(None, 8), ("ONE", 3)])
 def test_an_exact_delete_asks_a_quorum_for_its_matches_by_default(level, found):
-    batch = Node(3, leader=Node()).client.batch.configure(consistency_level=level)
+    node = Node(3, leader=Node())
+    node.lost = 1
+    batch = node.client.batch.configure(consistency_level=level)
 
     assert batch.delete_objects("Note", OLD, exact=True, dry_run=True)["results"]["matches"] == found
 

@@ -569,3 +569,13 @@ def test_objects_per_minute_limits_the_objects_of_one_request(make_batch):
     batch.flush()
 
     assert server.sent == [[ONE], [TWO]]
+
+
+def test_a_program_that_chose_its_retries_for_connections_gets_the_usual_ones_for_timeouts(make_batch):
+    server = Server(*[connection_error("timed out", "ConnectTimeout", sent=False)] * 4)
+    server.carry_out = lambda _: None
+    batch = make_batch(server, connection_error_retries=1)
+
+    add(batch, ONE)
+
+    assert (outcome(batch), len(server.plan)) == ((0, 1, 0), 0)

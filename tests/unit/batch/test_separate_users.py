@@ -219,3 +219,14 @@ def test_an_object_that_meets_a_rate_limit_is_retried_beside_one_that_gets_a_new
     service.batch.flush()
 
     assert len(service.objects) == 2
+
+
+@pytest.mark.parametrize("key", ["old", lambda: "old"], ids=["text", "function"])
+def test_a_rejected_key_is_sent_once(key):
+    service = Service(key)
+    service.add("ann")
+
+    with pytest.raises(WeaviateBaseError, match="401"):
+        service.batch.flush()
+
+    assert service.rejections == 1

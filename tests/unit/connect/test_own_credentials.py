@@ -244,3 +244,12 @@ def test_a_user_with_a_function_has_an_entry_in_the_cache_for_each_class():
         assert {name: client.query.get(name, ["size"]).do()["data"]["Get"][name][0] for name in rows} == rows
 
     assert len(server.requests) == 2
+
+
+def test_a_copy_with_a_function_does_not_share_the_cache_of_a_client_without_credentials():
+    client = Roles().client(None)
+    client.query.get("Public", ["title"]).do()
+    ask(client.with_options(headers={"Authorization": lambda: "ann"}))
+
+    with pytest.raises(QueryValueError, match="Secret"):
+        ask(client)

@@ -275,3 +275,7 @@ def test_the_server_may_choose_the_index_only_of_a_property_with_a_new_type(name
 
 def test_a_setting_that_the_source_has_gained_is_a_change():
     assert evidence.changed_since_plan(order_of(), OLD | {"description": "New"}) == "description is new"
+
+
+def test_a_page_whose_objects_were_deleted_identifies_no_class():
+    assert evidence.identify_by([]) == []

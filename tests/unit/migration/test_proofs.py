@@ -140,6 +140,14 @@ def test_an_old_class_with_the_only_object_of_another_tenant_is_kept(tenant):
     assert_kept(scene)
 
 
+def test_an_old_class_with_the_only_copy_of_a_new_property_is_kept():
+    scene = with_writable_old_class()
+
+    scene.client.data_object.update({"note": "new"}, "Article_v2", TWO)
+
+    assert_kept(scene)
+
+
 def test_an_old_class_is_compared_beyond_its_first_page(monkeypatch):
     monkeypatch.setattr("weaviate.migration.object_transfer.PAGE_SIZE", 1)
     scene = with_writable_old_class()
