@@ -7,6 +7,7 @@ import re
 from array import array
 from base64 import b64encode
 from math import asin, cos, radians, sin, sqrt
+from operator import eq, ge, gt, le, lt, ne
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 import orjson
@@ -35,6 +36,16 @@ if TYPE_CHECKING:
 
     from weaviate.types import JsonObject
 
+
+COMPARISONS: dict[str, Callable[[Any, Any], bool]] = {
+    "Equal": eq,
+    "GreaterThan": gt,
+    "GreaterThanEqual": ge,
+    "LessThan": lt,
+    "LessThanEqual": le,
+    "NotEqual": ne,
+}
+RANGES = frozenset({"GreaterThan", "GreaterThanEqual", "LessThan", "LessThanEqual"})
 
 _EARTH_RADIUS = 6371000.0
 _DATE = re.compile(r"(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d:\d\d)(\.\d{1,9})?(Z|[+-]\d\d:\d\d))?", re.ASCII)

@@ -22,8 +22,6 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
 Release: TypeAlias = tuple[int, ...]
-Occurrence: TypeAlias = "tuple[Fault, *tuple[object, ...]]"
-"""A bug that a request meets, followed by the values for its description."""
 
 
 @dataclass(frozen=True, slots=True)

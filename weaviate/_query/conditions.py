@@ -3,30 +3,20 @@
 from __future__ import annotations
 
 from math import inf
-from operator import eq, ge, gt, le, lt, ne
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.objects import date_nanoseconds
+from weaviate._core.objects import RANGES, date_nanoseconds
 from weaviate._core.uuids import uuid_spellings, uuid_text
 from weaviate.search.fields import EnumName
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator, Sequence
+    from collections.abc import Iterable, Iterator, Sequence
 
     from weaviate.types import JsonObject
 
 FIRST_WITH_NOT = (1, 33)
 
-COMPARISONS: dict[str, Callable[[float, float], bool]] = {
-    "Equal": eq,
-    "GreaterThan": gt,
-    "GreaterThanEqual": ge,
-    "LessThan": lt,
-    "LessThanEqual": le,
-    "NotEqual": ne,
-}
-RANGES = frozenset({"GreaterThan", "GreaterThanEqual", "LessThan", "LessThanEqual"})
 NEGATIONS = frozenset({"ContainsNone", "Not", "NotEqual"})
 METADATA = frozenset({"_creationTimeUnix", "_id", "_lastUpdateTimeUnix", "id"})
 

@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING, Any
 from graphql import value_from_ast_untyped
 
 from weaviate._core.definitions import is_reference, properties_by_name, reference_targets, section
+from weaviate._core.objects import COMPARISONS
 from weaviate._core.time_to_live import TIMESTAMPS
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
-from weaviate._query.conditions import COMPARISONS
 from weaviate.gql.validation import is_date
 from weaviate.gql.where import COMBINING_OPERATORS
 from weaviate.types import is_list

@@ -10,8 +10,8 @@ import json
 from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._core.definitions import is_reference, properties_by_name, reference_targets
+from weaviate._core.objects import COMPARISONS
 from weaviate._core.time_to_live import TIMESTAMPS
-from weaviate._query.conditions import COMPARISONS
 from weaviate.classes.filter_rules import base_type, has_index, is_indexed, is_text_or_list
 
 if TYPE_CHECKING:

@@ -11,16 +11,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._core.definitions import properties_by_name
-from weaviate._query.conditions import (
-    COMPARISONS,
-    RANGES,
-    VALUE_KEYS,
-    combined,
-    comparable,
-    order_value,
-    property_of,
-    required_filters,
-)
+from weaviate._core.objects import COMPARISONS, RANGES
+from weaviate._query.conditions import VALUE_KEYS, combined, comparable, order_value, property_of, required_filters
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence

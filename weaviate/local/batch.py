@@ -226,9 +226,9 @@ def _append_reference(store: Store, body: Body, shown: Body) -> None:
     if stored is None:
         raise Refusal(f"{collection.name}/{id} does not exist")
     if stored.properties.get(name) == []:
-        store.faults.append((server_faults.EMPTY_REFERENCES, name))
+        store.note_fault(server_faults.EMPTY_REFERENCES, name)
     if collection.time_to_live.get("deleteOn") == UPDATED:
-        store.faults.append((server_faults.EARLY_EXPIRY, collection.name))
+        store.note_fault(server_faults.EARLY_EXPIRY, collection.name)
     references = [*stored.properties.get(name, []), target.stored]
     store.set_properties(collection, tenant, stored, {name: references}, reindex=False)
 

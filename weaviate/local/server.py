@@ -14,7 +14,6 @@ from urllib.parse import parse_qsl
 
 import orjson
 
-from weaviate._core.arguments import release_numbers
 from weaviate.connect.server_apis import LOCAL_TIME_HEADER
 from weaviate.connect.transport import Response
 from weaviate.exceptions import WeaviateBaseError
@@ -28,7 +27,6 @@ from weaviate.local.exchange import (
     invalid,
     router,
 )
-from weaviate.local.meta import VERSION
 from weaviate.local.modules import ModuleFunction
 from weaviate.local.server_settings import ServerState, Settings
 from weaviate.local.storage.store import Store
@@ -163,17 +161,15 @@ class Server(ServerState):
         from weaviate.local.expiry import delete_expired
 
         with self.store.transaction():
-            self.store.faults = []
-            faults = self.store.faults
+            faults = self.store.faults = list[str]()
             delete_expired(self.store, self.settings.expiry_interval)
             yield
             if self._checked_version != self.store.version:
                 self._checked_version = self.store.version
                 ttls = [each.time_to_live for each in self.store.collections.values()]
                 self._hides_expired = any(each.get("filterExpiredObjects") for each in ttls)
-        for fault, *values in dict.fromkeys(faults):
-            if fault.is_in(release_numbers(VERSION)):
-                warn_caller(f"In production, Weaviate 1.39 {fault.about(*values)}", ProductionWarning)
+        for fault in dict.fromkeys(faults):
+            warn_caller(f"In production, Weaviate 1.39 {fault}", ProductionWarning)
 
     def _handle(
         self, method: str, path: str, query: str, content: bytes, content_type: str, authorization: str | None

@@ -122,9 +122,7 @@ class OtherTexts(Workaround):
             return False
         given = ", ".join(map(repr, sorted(text.values)))
         advice = _ADVICE_FOR_LIKE if text.clause["operator"] == "Like" else _ADVICE
-        self.server.warn_of(
-            server_faults.OTHER_TEXTS, self.server.class_name, verb, ".".join(text.path), other, given, advice
-        )
+        server_faults.OTHER_TEXTS.warn(self.server.class_name, verb, ".".join(text.path), other, given, advice)
         return True
 
 

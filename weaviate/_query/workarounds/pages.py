@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
+from weaviate._core.objects import RANGES
 from weaviate._query.conditions import (
     METADATA,
-    RANGES,
     VALUE_KEYS,
     combined,
     comparable,

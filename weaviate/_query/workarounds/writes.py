@@ -11,13 +11,12 @@ from typing import TYPE_CHECKING
 from weaviate._core import server_faults
 from weaviate._core.arguments import get_valid_uuid, is_uuid
 from weaviate._core.definitions import properties_by_name, section
+from weaviate._core.objects import COMPARISONS, RANGES
 from weaviate._core.uuids import uuid_spellings
 from weaviate._query.conditions import (
-    COMPARISONS,
     FIRST_WITH_NOT,
     METADATA,
     NEGATIONS,
-    RANGES,
     by_uuids,
     combined,
     condition,

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import operator
 from dataclasses import replace
 from datetime import UTC, datetime
 from math import log1p, sqrt
 from typing import TYPE_CHECKING, Any, TypeAlias
 
+from weaviate._core.objects import COMPARISONS
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import seconds_of
 from weaviate.local.messages.search_arguments import where_of
@@ -32,14 +32,6 @@ Scores: TypeAlias = dict[int, float]
 DEFAULT_DEPTH = 100
 """The number of search results that are scored again."""
 MAX_CONDITIONS = 20
-COMPARISONS: Mapping[str, Callable[[Any, Any], bool]] = {
-    "Equal": operator.eq,
-    "NotEqual": operator.ne,
-    "GreaterThan": operator.gt,
-    "GreaterThanEqual": operator.ge,
-    "LessThan": operator.lt,
-    "LessThanEqual": operator.le,
-}
 MODIFIERS: Mapping[str, Callable[[float], float]] = {
     "PROPERTY_VALUE_MODIFIER_LOG1P": lambda value: log1p(max(value, 0)),
     "PROPERTY_VALUE_MODIFIER_SQRT": lambda value: sqrt(max(value, 0)),

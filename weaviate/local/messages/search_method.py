@@ -115,9 +115,8 @@ class SearchCall:
             by_distance = False
             is_moved = [each.stored for each in rows] != [each.stored for each in candidates[self.offset : end]]
             if is_moved or (len(candidates) > 1 and self.metadata.get("score")):
-                self.server.store.faults += [
-                    (server_faults.BOOST_PROPERTY, each) for each in self.hidden_properties(boosting)
-                ]
+                for name in self.hidden_properties(boosting):
+                    self.server.store.note_fault(server_faults.BOOST_PROPERTY, name)
             self.note_late_threshold(boosting, candidates, rows)
         elif self.mmr is not None and self.kind == "hybrid":  # with MMR, the server ranks up to the end of the page
             rows = [each for each in self.search(0, end) if isinstance(each, Row)][self.offset :]
@@ -149,7 +148,7 @@ class SearchCall:
             boosted = boosting.rescore([*candidates, *self.too_far], by_distance=True)[self.offset :][: self.limit]
             near = {each.stored.id for each in candidates}
             if [each.stored for each in boosted if each.stored.id in near] != [each.stored for each in page]:
-                self.server.store.faults.append((server_faults.BOOST_THRESHOLD,))
+                self.server.store.note_fault(server_faults.BOOST_THRESHOLD)
 
     def groups(self, group_by: JsonObject) -> list[RowGroup]:
         """Run the search, and return its results in groups, as `group_by` specifies."""

@@ -261,7 +261,7 @@ def delete_reference(server: ServerState, request: LocalRequest) -> LocalRespons
     deleted = classed(target, definition).beacon
     before: list[dict[str, str]] = stored.properties.get(definition["name"], [])
     if stored.properties.get(definition["name"]) == []:
-        server.store.faults.append((server_faults.DELETE_FROM_EMPTY, definition["name"]))
+        server.store.note_fault(server_faults.DELETE_FROM_EMPTY, definition["name"])
     after = [each for each in before if each["beacon"] != deleted]
     if len(after) != len(before):
         server.store.set_properties(collection, _tenant_of(request), stored, {definition["name"]: after})

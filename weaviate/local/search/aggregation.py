@@ -51,7 +51,7 @@ def aggregate(
         and path[0] in collection.references
         and any(each.properties.get(path[0]) for each in objects)
     ):
-        server.store.faults.append((server_faults.GROUP_BY_REFERENCE, path[0]))
+        server.store.note_fault(server_faults.GROUP_BY_REFERENCE, path[0])
     return [
         ObjectMetrics(collection, members, {"path": list(path), "value": value}, exact=True)
         for value, members in _grouped(collection, objects, path, arguments.get("limit"))
@@ -108,7 +108,7 @@ def _nearest(
     check_targets(collection, near.targets)
     search = vector_search(near.with_first_target(), server, collection, tenant)
     found = search.run(collection.partition(tenant), allowed, limit)
-    server.store.faults += search.faults(len(found), allowed)
+    search.note_faults(server.store, len(found), allowed)
     return found
 
 
@@ -141,7 +141,7 @@ def _hybrid_documents(
     if hybrid.alpha < 1 and collection.searchable:
         wanted = bm25.keywords(collection, hybrid.text, texts, argument.get("bm25SearchOperator"))
         ranking = bm25.Ranking(wanted, collection, collection.partition(tenant))
-        server.store.faults += ranking.faults()
+        ranking.note_faults(server.store)
         scored = ranking.best(most)
         if hybrid.near is not None and argument.get("maxVectorDistance") is not None:
             within = {document for document, _ in near}

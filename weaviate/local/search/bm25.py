@@ -10,7 +10,7 @@ from heapq import nsmallest
 from math import log
 from typing import TYPE_CHECKING
 
-from weaviate._core.server_faults import BLANK_TEXT, Occurrence
+from weaviate._core.server_faults import BLANK_TEXT
 from weaviate._core.tokenization import Analyzer
 from weaviate.local.exchange import Refusal
 from weaviate.local.storage.columns import float32s
@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import Partition
+    from weaviate.local.storage.store import Store
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,14 +126,12 @@ class Ranking:
             raise Refusal("the operator AndCross needs properties with the same tokenization")
         return [TokenizedQuery(indexes, self.words(*key)) for key, indexes in alike.items()]
 
-    def faults(self) -> list[Occurrence]:
-        """Return a `BLANK_TEXT` warning for each property in which a real server could miss matches of this search."""
-        return [
-            (BLANK_TEXT, self.collection.name, index.name)
-            for query in self.queries
-            for index in query.indexes
-            if index.blanks and any(index.postings(word).documents for word in query.words)
-        ]
+    def note_faults(self, store: Store) -> None:
+        """Note each property in which a real server could miss matches of this search."""
+        for query in self.queries:
+            for index in query.indexes:
+                if index.blanks and any(index.postings(word).documents for word in query.words):
+                    store.note_fault(BLANK_TEXT, self.collection.name, index.name)
 
     def words(self, analyzer: Analyzer, stopwords: frozenset[str]) -> Counter[str]:
         """Tokenize the query text, and count each token that is not a stopword."""

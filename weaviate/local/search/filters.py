@@ -6,12 +6,11 @@ import re
 from copy import copy
 from dataclasses import dataclass
 from functools import reduce
-from operator import eq, ge, gt, le, lt
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import is_reference
-from weaviate._core.objects import meters_between
+from weaviate._core.objects import COMPARISONS, RANGES, meters_between
 from weaviate._core.tokenization import Analyzer, like_pattern
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import excerpt, objects, parse_uuid, sequence
@@ -31,7 +30,6 @@ if TYPE_CHECKING:
 
 
 BRANCHES = frozenset({"And", "Or", "Not"})
-COMPARISONS = frozenset({"Equal", "NotEqual", "GreaterThan", "GreaterThanEqual", "LessThan", "LessThanEqual"})
 CONTAINS = frozenset({"ContainsAny", "ContainsAll", "ContainsNone"})
 KINDS = ("int", "number", "boolean", "text", "string", "date", "geoCoordinates")
 VALUES: Mapping[str, str] = {
@@ -158,7 +156,7 @@ def _check_kind(clause: WhereClause, definition: Mapping[str, Any]) -> None:
             )
         return
     base = data_type.removesuffix("[]")
-    if base == "uuid" and clause.operator not in COMPARISONS | CONTAINS:
+    if base == "uuid" and clause.operator not in COMPARISONS.keys() | CONTAINS:
         raise Refusal(f"'{name}' is of type {data_type}: filters can't use {clause.operator}")
     # The server converts nothing here: it even rejects valueInt for a number. A uuid takes valueText.
     wanted = "text" if base == "uuid" else base
@@ -167,15 +165,6 @@ def _check_kind(clause: WhereClause, definition: Mapping[str, Any]) -> None:
 
 
 # Find the documents that match a filter, and record warnings where a server bug would give other matches.
-
-
-_ORDERS: Mapping[str, Callable[[Any, Any], bool]] = {
-    "GreaterThan": gt,
-    "GreaterThanEqual": ge,
-    "LessThan": lt,
-    "LessThanEqual": le,
-}
-RANGES = frozenset(_ORDERS)
 
 
 class OnlyStopwords(Refusal):
@@ -278,7 +267,7 @@ class Evaluation:
             first_document, _ = added
             older = (self.partition.documents[each] for each in documents if each < first_document)
             if any(name not in each.properties for each in older):
-                self.store.faults.append((server_faults.LATE_PROPERTY, name))
+                self.store.note_fault(server_faults.LATE_PROPERTY, name)
 
     def note_underscore(self, name: str, documents: set[int]) -> None:
         """Record an `UNDERSCORE_NAME` warning if `name` starts with `_` and one of `documents` has a value for it.
@@ -286,14 +275,14 @@ class Evaluation:
         A real server treats such a property as internal.
         """
         if name.startswith("_") and any(name in self.partition.documents[each].properties for each in documents):
-            self.store.faults.append((server_faults.UNDERSCORE_NAME, name))
+            self.store.note_fault(server_faults.UNDERSCORE_NAME, name)
 
     def note_stale_lengths(self, name: str, clause: WhereClause, documents: set[int]) -> None:
         """Record a `STALE_STATE` warning if a server's stale length index would not match exactly `documents`."""
-        compare: Callable[[int, int], bool] = _ORDERS.get(clause.operator, eq)
+        compare = COMPARISONS[clause.operator if clause.operator in RANGES else "Equal"]
         for document, lengths in self.partition.stale_states.get(("indexPropertyLength", name), {}).items():
             if any(compare(length, clause.value) for length in lengths) != (document in documents):
-                self.store.faults.append((server_faults.STALE_STATE, name))
+                self.store.note_fault(server_faults.STALE_STATE, name)
                 return
 
     def note_stale_nulls(self, name: str, clause: WhereClause, documents: set[int]) -> None:
@@ -304,7 +293,7 @@ class Evaluation:
         """
         stale = self.partition.stale_states.get(("indexNullState", name), {})
         if any(stale.values()) or (clause.value and not documents.isdisjoint(stale)):
-            self.store.faults.append((server_faults.STALE_STATE, name))
+            self.store.note_fault(server_faults.STALE_STATE, name)
         if clause.value:
             self.note_underscore(name, documents)
 
@@ -313,7 +302,7 @@ class Evaluation:
         name = definition["name"]
         is_exposed = definition["indexSearchable"] and definition["tokenization"] == "field"
         if is_exposed and self.partition.text_index(name, Analyzer.of(definition)).blanks:
-            self.store.faults.append((server_faults.BLANK_TEXT, self.collection.name, name))
+            self.store.note_fault(server_faults.BLANK_TEXT, self.collection.name, name)
 
     def note_spellings(self, clause: WhereClause, found: set[int]) -> None:
         """Record a `UUID_SPELLING` warning if a real server's matches for a filter would differ from `found`.
@@ -323,7 +312,7 @@ class Evaluation:
         as_written = copy(self)
         as_written._ids_as_written = True
         if different := as_written._found(clause) ^ found:
-            self.store.faults.append((server_faults.UUID_SPELLING, self.partition.spellings[min(different)]))
+            self.store.note_fault(server_faults.UUID_SPELLING, self.partition.spellings[min(different)])
 
     def note_far_dates(self, clause: WhereClause, index: TermIndex, term: int, found: set[int]) -> None:
         """Record a `FAR_DATE` warning if a real server's matches for a date range filter would differ from `found`.
@@ -335,7 +324,7 @@ class Evaluation:
             name = clause.path[0]
             wrong = self.partition.index(f"int64 {name}", lambda stored: map(overflowed, index.terms_of(stored)))
             if self.compared(clause, wrong, [overflowed(term)]) != found:
-                self.store.faults.append((server_faults.FAR_DATE, name))
+                self.store.note_fault(server_faults.FAR_DATE, name)
 
     def combined(self, operator: str, results: list[set[int]]) -> set[int]:
         """Combine sets of documents by `operator`: return their intersection, union, or the union's complement."""
@@ -372,9 +361,9 @@ class Evaluation:
                 raise _missing_index(name)
             found = self.nearby(name, clause.value)
             if found and not self.has_geo_index:
-                self.store.faults.append((server_faults.GEO_FILTER, name))
+                self.store.note_fault(server_faults.GEO_FILTER, name)
             elif len(found) > server_faults.GEO_MATCHES * len(self.partition.shards):
-                self.store.faults.append((server_faults.GEO_LIMIT, name))
+                self.store.note_fault(server_faults.GEO_LIMIT, name)
             return found
         if clause.operator == "WithinGeoRange":
             return set()
@@ -385,7 +374,7 @@ class Evaluation:
         if base == "date":
             self.note_far_dates(clause, self.value_index(definition), terms[0], found)
         if clause.operator in {*RANGES, "Like"} and not definition["indexFilterable"] and name in self.partition.left:
-            self.store.faults.append((server_faults.OLD_WORDS, name))
+            self.store.note_fault(server_faults.OLD_WORDS, name)
         if found and not definition["indexFilterable"]:
             self.note_blank_texts(definition)
         if clause.operator == "NotEqual" and not definition["indexFilterable"] and not definition["indexSearchable"]:
@@ -402,7 +391,7 @@ class Evaluation:
         if clause.operator == "Like":
             tokens = analyzer.patterns(text)
             if analyzer.tokenization == "trigram" and not all(map(str.isascii, tokens)):
-                self.store.faults.append((server_faults.TRIGRAM_PATTERN, definition["name"]))
+                self.store.note_fault(server_faults.TRIGRAM_PATTERN, definition["name"])
         else:
             stopwords = self.collection.stopwords(definition["name"])
             tokens = [token for token in analyzer.tokens(text) if token not in stopwords]

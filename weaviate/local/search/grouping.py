@@ -79,7 +79,7 @@ def group_by_words(
     rows = [replace(row, distance=row.group_distance) for row in rows]
     groups = _groups(rows, definition["name"], group_by, lambda row: _group_names(row, definition))
     if groups and not is_grouped_by_server(definition):
-        rows[0].store.faults.append((server_faults.KEYWORD_GROUPS, definition["name"]))
+        rows[0].store.note_fault(server_faults.KEYWORD_GROUPS, definition["name"])
     keyword_results = None if is_hybrid else KeywordResults(rows, group_by)
     return [replace(group, by_score=True, keyword_results=keyword_results) for group in groups]
 

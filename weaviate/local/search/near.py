@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import Partition
+    from weaviate.local.storage.store import Store
 
 
 NEAR = ("nearVector", "nearObject", "nearText")
@@ -159,17 +160,14 @@ class VectorSearch:
         """Return True for a distance within the threshold."""
         return self.within is None or distance <= self.within + ROUNDING
 
-    def faults(self, count: int, allowed: AbstractSet[int] | None) -> list[server_faults.Occurrence]:
-        """Return the bugs that would keep a real server from finding `count` objects among those in `allowed`."""
-        left_out: list[server_faults.Occurrence] = [
-            (server_faults.MISSING_VECTOR, name, self.method) for name in sorted(self.lacking)
-        ]
-        if allowed is not None and len(allowed) < server_faults.HFRESH_EXACT_MATCHES:
-            return left_out
-        limits = [rescore_limit(self.collection.vector_indexes[name]) for name in self.names]
-        return left_out + [
-            (server_faults.RESCORE_LIMIT, self.collection.name, each) for each in limits if each and count > each
-        ]
+    def note_faults(self, store: Store, count: int, allowed: AbstractSet[int] | None) -> None:
+        """Note the bugs that would keep a real server from finding `count` objects among those in `allowed`."""
+        for name in sorted(self.lacking):
+            store.note_fault(server_faults.MISSING_VECTOR, name, self.method)
+        if allowed is None or len(allowed) >= server_faults.HFRESH_EXACT_MATCHES:
+            for name in self.names:
+                if (limit := rescore_limit(self.collection.vector_indexes[name])) and count > limit:
+                    store.note_fault(server_faults.RESCORE_LIMIT, self.collection.name, limit)
 
     def unlimited(self) -> VectorSearch:
         """Return the same search without its maximum distance."""

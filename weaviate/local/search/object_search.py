@@ -108,7 +108,7 @@ class ObjectSearch:
         left_out = self.collection.properties.keys() - returned.in_row - returned.in_hits
         is_partial = name in left_out and len(left_out) < len(self.collection.properties)
         if len(kept) < len(results) and is_search and is_partial and not self.arguments.get("bm25"):
-            self.server.store.faults.append((server_faults.EXPIRED_OBJECTS, name))
+            self.server.store.note_fault(server_faults.EXPIRED_OBJECTS, name)
         return kept
 
     def is_uuid_lookup(self, returned: ReturnedNames, start: str) -> bool:
@@ -151,7 +151,7 @@ class ObjectSearch:
         if self.clause is not None and len(self.allowed or ()) > end:
             name, read = self.evaluation.found_by_server(self.clause, end) or ("", None)
             if name and self.first_objects(read, end)[offset:] != first[offset:]:
-                self.server.store.faults.append((server_faults.RANGE_PAGE, name))
+                self.server.store.note_fault(server_faults.RANGE_PAGE, name)
         self.note_sort_faults(first, end)
         return first[offset:]
 
@@ -180,11 +180,11 @@ class ObjectSearch:
         if index_cost > 590 * min(limit, matches) + 1700 * max(matches - limit, 0):
             return
         if any(key.name not in each.properties for each in first):
-            self.server.store.faults.append((server_faults.SORT_WITHOUT_VALUE, key.name))
+            self.server.store.note_fault(server_faults.SORT_WITHOUT_VALUE, key.name)
         if definition["dataType"] == ["date"]:
             index = self.partition.index(f"far {key.name}", partial(_far_dates, key.name))
             if not index.having_any(index.postings).isdisjoint(self.allowed):
-                self.server.store.faults.append((server_faults.FAR_DATE, key.name))
+                self.server.store.note_fault(server_faults.FAR_DATE, key.name)
 
     def near_results(self, near: Near) -> Sequence[Row | grouping.RowGroup]:
         """Search by vector: take the nearest objects up to the end of the page, apply the threshold, then sort."""
@@ -196,7 +196,7 @@ class ObjectSearch:
         late = self.arguments.get("limit") is not None and len(search.names) == 1
         found = (search.unlimited() if late else search).run(self.partition, self.allowed, self.offset + limit)
         reached = sum(search.reaches(distance) for _, distance in found) if search.within is not None else len(found)
-        self.server.store.faults += search.faults(reached, self.allowed)
+        search.note_faults(self.server.store, reached, self.allowed)
         group_by: Mapping[str, Any] | None = self.arguments.get("groupBy")
         if group_by is not None:
             rows = [self.document_row(document, distance=distance) for document, distance in found]
@@ -249,7 +249,7 @@ class ObjectSearch:
             whole = furthest is not None
             every = search.unlimited().run(self.partition, self.allowed, None if whole else depth)
             near = [(document, distance) for document, distance in every if search.reaches(distance)]
-            self.server.store.faults += search.faults(len(near[:depth]), self.allowed)
+            search.note_faults(self.server.store, len(near[:depth]), self.allowed)
         scored: Found = []
         if hybrid.alpha < 1:
             scored = self.ranked(self.ranking(hybrid.text, argument, argument.get("bm25SearchOperator")), depth)
@@ -300,18 +300,18 @@ class ObjectSearch:
         hits = [hit.stored for group in groups for hit in group.hits]
         without_keywords = [hit for hit in hits if hit.document in vector_only]
         if without_keywords and groups[0].name not in returned.in_row:
-            self.server.store.faults.append((server_faults.HYBRID_GROUPS, groups[0].name))
+            self.server.store.note_fault(server_faults.HYBRID_GROUPS, groups[0].name)
         only_in_hits = returned.in_hits - returned.in_row - {groups[0].name}
         for name in sorted(properties.keys() & only_in_hits):
             affected = hits if is_reference(properties[name]) else without_keywords
             if any(name in hit.properties for hit in affected):
-                self.server.store.faults.append((server_faults.GROUP_HITS, name))
+                self.server.store.note_fault(server_faults.GROUP_HITS, name)
 
     def ranking(self, text: str, argument: Mapping[str, Any], operator: Mapping[str, Any] | None) -> bm25.Ranking:
         """Prepare a keyword search."""
         wanted = bm25.keywords(self.collection, text, argument.get("properties") or (), operator)
         ranking = bm25.Ranking(wanted, self.collection, self.partition)
-        self.server.store.faults += ranking.faults()
+        ranking.note_faults(self.server.store)
         return ranking
 
     def ranked(self, ranking: bm25.Ranking, limit: int) -> Found:

@@ -62,5 +62,5 @@ class Row:
         partition = collection.partitions.get(tenant)
         if partition is not None and id in partition.objects:
             if tenant != self.tenant:
-                self.store.faults.append((TARGET_WITHOUT_TENANTS, collection.name))
+                self.store.note_fault(TARGET_WITHOUT_TENANTS, collection.name)
             yield Row(self.store, collection, partition, tenant, partition.objects[id], score=None)

@@ -6,7 +6,9 @@ import threading
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.arguments import release_numbers
 from weaviate.local.exchange import Refusal, ServerError
+from weaviate.local.meta import VERSION
 from weaviate.local.storage.collection import ONLY, Collection, History
 from weaviate.local.storage.partition import Partition, StoredObject
 from weaviate.local.storage.stale_states import follow_write
@@ -15,7 +17,7 @@ if TYPE_CHECKING:
     from array import array
     from collections.abc import Callable, Generator, Iterable, Mapping
 
-    from weaviate._core.server_faults import Occurrence
+    from weaviate._core.server_faults import Fault
 
 
 class Journal:
@@ -84,8 +86,8 @@ class Store:
         """The number of clients that have the file of this store open."""
         self.refusal = ""
         """The reason why this store can't be used anymore, or "" while it is usable."""
-        self.faults: list[Occurrence] = []
-        """The bugs that a real server would hit in the current request."""
+        self.faults: list[str] = []
+        """Descriptions of the bugs that a real server would hit in the current request."""
         self.next_expiry = 0
         """The earliest time at which a request deletes expired objects again, in milliseconds."""
 
@@ -98,6 +100,11 @@ class Store:
                 yield
             finally:
                 self.commit()
+
+    def note_fault(self, fault: Fault, *values: object) -> None:
+        """Warn of a bug after the request, if the server version that local mode reports has it."""
+        if fault.is_in(release_numbers(VERSION)):
+            self.faults.append(fault.about(*values))
 
     def recover(self) -> None:
         """After a failed commit, reload the data from the journal. Raises status 500 if the file can't be read."""
