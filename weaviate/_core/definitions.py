@@ -273,6 +273,11 @@ def _checked_property(definition: object, class_name: str) -> JsonObject:
     return copy
 
 
+def measured_property(step: str) -> str | None:
+    """Return "title" for the step "len(title)" of a filter's path, and None for other steps."""
+    return step[4:-1] if step.startswith("len(") and step.endswith(")") else None
+
+
 def is_reference(definition: Mapping[str, Any]) -> bool:
     """Return True if a property is a cross-reference, which means that its data type names a class."""
     return any(name not in PRIMITIVE_TYPES for name in definition.get("dataType") or ())

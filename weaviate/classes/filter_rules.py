@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from graphql import value_from_ast_untyped
 
-from weaviate._core.definitions import is_reference, properties_by_name, reference_targets, section
+from weaviate._core.definitions import is_reference, measured_property, properties_by_name, reference_targets, section
 from weaviate._core.objects import COMPARISONS
 from weaviate._core.time_to_live import TIMESTAMPS
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
@@ -60,11 +60,6 @@ def has_index(definition: JsonObject, setting: str) -> bool:
 def is_text_or_list(item: JsonObject) -> bool:
     """Return True for a property whose values have a length."""
     return base_type(item) == "text" or item["dataType"][0].endswith("[]")
-
-
-def measured_name(step: str) -> str | None:
-    """Return "title" for the step "len(title)" of a path, and None for other steps."""
-    return step[4:-1] if step.startswith("len(") and step.endswith(")") else None
 
 
 # Errors
@@ -117,7 +112,7 @@ def _path_error(name: str, operator: str, values: list[Any], definition: JsonObj
         if operator == "IsNull":
             return f"{name} is never null: {_LEAVE_OUT}"
         return _timestamp_error(name, values, definition) if name in TIMESTAMPS else None
-    measured = measured_name(name)
+    measured = measured_property(name)
     root, separator, *_ = [*re.split(r"([.\[])", measured or name), ""]
     item = properties_by_name(definition).get(root)
     if item is not None and base_type(item) == "object" and (separator or operator == "IsNull"):

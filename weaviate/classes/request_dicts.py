@@ -5,11 +5,11 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import omit, reference_targets
+from weaviate._core.definitions import measured_property, omit, reference_targets
 from weaviate._core.hints import REGENERATION
 from weaviate._core.time_to_live import TIMESTAMPS
 from weaviate.classes.class_definition import definition_of
-from weaviate.classes.filter_rules import MILLISECONDS, filter_errors, measured_name
+from weaviate.classes.filter_rules import MILLISECONDS, filter_errors
 from weaviate.classes.record import find_property, properties_of
 from weaviate.classes.request_schemas import sort_schema, where_schema
 from weaviate.exceptions import WeaviateQueryError
@@ -100,7 +100,7 @@ class RequestArgument:
         if path != given:
             content = content | {"path": path}
         owner = self._classes.get(path[-2] if len(path) > 1 else self._name, {})
-        if measured_name(path[-1]) or path[-1] in reference_targets(owner):
+        if measured_property(path[-1]) or path[-1] in reference_targets(owner):
             return _with_count_key(content)
         return _with_timestamp_key(content) if path[-1] in TIMESTAMPS else content
 
@@ -127,7 +127,7 @@ def server_name(kind: type[Record], name: str) -> str | None:
 
 
 def _server_step(model: type[Model], step: str) -> str:
-    if measured := measured_name(step):
+    if measured := measured_property(step):
         return f"len({server_name(model, measured) or measured})"
     if step in _ADDITIONAL.values():  # even if it is also the Python name of a property
         return step

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import ipaddress
 import select
 import socket
 import sys
@@ -16,6 +15,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 import httpcore2
 
+from weaviate.connect.network import parse_address
 from weaviate.connect.pool import SMALL_REQUEST
 from weaviate.connect.transport import WAKE_SECONDS
 
@@ -47,7 +47,7 @@ class AsyncBackend(httpcore2.AsyncNetworkBackend):
         stream = _AsyncStream(self.exchange)
         loop, started = asyncio.get_running_loop(), time.monotonic()
         async with _connecting(self.exchange):
-            if _is_address(host):
+            if parse_address(host):
                 await loop.create_connection(lambda: stream, host, port)
             else:
                 await loop.create_connection(lambda: stream, sock=await _connect_to_any(host, port))
@@ -200,14 +200,6 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
         self._exchange.socket = None
         self._set_timer(inf)
         self._wake()
-
-
-def _is_address(host: str) -> bool:
-    try:
-        ipaddress.ip_address(host)
-    except ValueError:
-        return False
-    return True
 
 
 async def _connect_to_any(host: str, port: int) -> socket.socket:

@@ -158,11 +158,17 @@ def default_headers(server: ServerUrl) -> dict[str, str]:
     return headers if is_loopback(server) else headers | {"accept-encoding": "gzip"}
 
 
+def parse_address(host: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:
+    """Return a host as an IP address, or None if it is a name."""
+    try:
+        return ipaddress.ip_address(host)
+    except ValueError:
+        return None
+
+
 def is_loopback(server: ServerUrl) -> bool:
     """Return True if the name or address of a server is that of this machine. Does not ask DNS."""
-    try:
-        address = ipaddress.ip_address(server.host)
-    except ValueError:
+    if (address := parse_address(server.host)) is None:
         return server.host.rstrip(".").rpartition(".")[2] == "localhost"
     return address.is_loopback or address.is_unspecified
 
@@ -174,9 +180,7 @@ def needs_no_proxy(server: ServerUrl) -> bool:
     host = server.host.rstrip(".")
     if proxy_bypass(f"{host}:{server.port}"):
         return True
-    try:
-        address = ipaddress.ip_address(host)
-    except ValueError:
+    if (address := parse_address(host)) is None:
         return False
     return any(address in network for network in _networks(getproxies().get("no", ""), server.port))
 

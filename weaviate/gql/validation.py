@@ -37,7 +37,7 @@ from graphql.validation import (
 
 from weaviate._compat.pickles import former_names
 from weaviate._core.arguments import is_uuid, property_name_of, release_numbers
-from weaviate._core.definitions import has_tenants, properties_by_name, reference_targets
+from weaviate._core.definitions import has_tenants, measured_property, properties_by_name, reference_targets
 from weaviate._core.hints import did_you_mean
 from weaviate._server.catalog import Catalog, read_aliases, read_classes, read_meta
 from weaviate.connect.message_tables import INSTALLED, MessageTables
@@ -378,7 +378,7 @@ def _filtered_type(name: str, definition: JsonObject) -> str | None:
 
     The type is "count" for `len(...)` and for a cross-reference, where a filter compares a length or a count.
     """
-    counted = name.removeprefix("len(").removesuffix(")") if name.startswith("len(") else None
+    counted = measured_property(name)
     data_type = _INTERNAL.get(counted or name) or _data_type(counted or name, definition)
     return "count" if data_type and (counted or data_type[0].isupper()) else data_type
 

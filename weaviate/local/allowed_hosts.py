@@ -7,13 +7,13 @@ name, such as that of a container's host.
 
 from __future__ import annotations
 
-import ipaddress
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 import orjson
 
 from weaviate._core.arguments import check_type
+from weaviate.connect.network import parse_address
 from weaviate.connect.transport import Response
 
 if TYPE_CHECKING:
@@ -36,7 +36,7 @@ class AllowedHosts:
         if "host" not in headers or not _is_from_browser(headers):
             return None
         name = _name_in(headers["host"])
-        if name in self._names or name.rpartition(".")[2] == "localhost" or _is_address(name):
+        if name in self._names or name.rpartition(".")[2] == "localhost" or parse_address(name):
             return None
         message = (
             f"browsers may not use this server under the name {name!r}. To allow it, start the server with "
@@ -71,11 +71,3 @@ def _name_in(host: str) -> str:
         return (urlsplit(f"//{host}").hostname or "").removesuffix(".")
     except ValueError:
         return ""
-
-
-def _is_address(name: str) -> bool:
-    try:
-        ipaddress.ip_address(name)
-    except ValueError:
-        return False
-    return True

@@ -7,10 +7,10 @@ from math import isfinite
 from typing import TYPE_CHECKING, Any, Literal
 
 from weaviate._core.arguments import property_name_of
-from weaviate._core.definitions import is_reference
+from weaviate._core.definitions import is_reference, measured_property
 from weaviate.local.exchange import Refusal, lacking
 from weaviate.local.json_values import excerpt
-from weaviate.local.search.filters import BRANCHES, TIMES, definition_at, measured_property, parse_path, value_key
+from weaviate.local.search.filters import BRANCHES, TIMES, definition_at, parse_path, value_key
 from weaviate.local.storage.columns import MultiVector, float32s
 from weaviate.types import is_list
 

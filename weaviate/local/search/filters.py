@@ -9,7 +9,7 @@ from functools import reduce
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import is_reference
+from weaviate._core.definitions import is_reference, measured_property
 from weaviate._core.objects import COMPARISONS, RANGES, meters_between
 from weaviate._core.tokenization import Analyzer, like_pattern
 from weaviate.local.exchange import Refusal
@@ -95,11 +95,6 @@ def parse_path(path: Sequence[str | None]) -> tuple[str, ...]:
     if not nested and not (len(names) % 2 and properties and all(map(CLASS.fullmatch, names[1::2]))):
         raise Refusal(f'invalid path {excerpt(path)}: use ["property"] or ["reference", "Class", "property"]')
     return names
-
-
-def measured_property(element: str) -> str | None:
-    """Return the property of a path element like `len(title)`, None for other elements."""
-    return element[4:-1] if element.startswith("len(") and element.endswith(")") else None
 
 
 def value_key(kind: str) -> str:
