@@ -199,12 +199,17 @@ TYPED_CLASSES = [
     Offers("Article.has_authors.|", "count on", editors="jedi"),  # with the methods of a list
     Offers("client.query.get(Article, [Article.title]).with_bm25('a').do()[0].|", "title additional"),
     Offers("next(client.data_object.iterate(Article)).|", "title additional"),
+    Offers("client.batch.update_objects(Article, article, |)", "upsert= dry_run=", forms="one_file"),
     Hover("Author.na|me", "Full name"),
     Definition("Article.ti|tle", "library.py", forms="one_file"),
 ]
 CLAUSES = [
     Hover(f"{GET}.with_hy|brid('a')", "weight of the vector search"),
     Hover(f"{GET}.with_near_te|xt('a')", "Search by meaning"),
+    Hover(f"{GET}.with_ten|ant('a')", "one tenant"),
+    Hover("waiting.query.get(Article).with_ten|ant('a')", "one tenant"),
+    Hover("client.query.get('Article').with_ten|ant('a')", "one tenant"),
+    Hover("client.query.aggregate('Article').with_ten|ant('a')", "one tenant"),
     Hover("client.query.get('Article').with_wh|ere(None)", "match a filter"),
     Hover("client.query.get('Article').with_bm|25('a')", "Search by keywords"),
     Hover("client.query.get('Article').d|o()", "Send the query"),

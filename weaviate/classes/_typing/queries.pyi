@@ -65,27 +65,31 @@ class HasTypedClient(Protocol[_Client_co]):
 
 class GetByName(GetClausesByName, GetBuilder, Generic[_State_co, _Name, _Row, _Checks_co]):
     def __checks__(self) -> _Checks_co: ...
-    def with_tenant(self, tenant: str) -> GetByName[Ready, _Name, _Row, _Checks_co]: ...
+    def with_tenant(self, tenant: str) -> GetByName[Ready, _Name, _Row, _Checks_co]:
+        """Query the objects of one tenant."""
     def with_alias(self, alias: str) -> GetByName[_State_co, Any, _Row, _Checks_co]: ...
     def do(self: GetByName[Ready, Any, Any, Any]) -> dicts.Response[Literal["Get"], _Name, _Row]:
         """Send the query and return the server's answer."""
 
 class AggregateByName(AggregateClausesByName, AggregateBuilder, Generic[_State_co, _Name, _Row, _Checks_co]):
     def __checks__(self) -> _Checks_co: ...
-    def with_tenant(self, tenant: str) -> AggregateByName[Ready, _Name, _Row, _Checks_co]: ...
+    def with_tenant(self, tenant: str) -> AggregateByName[Ready, _Name, _Row, _Checks_co]:
+        """Aggregate the objects of one tenant."""
     def do(self: AggregateByName[Ready, Any, Any, Any]) -> dicts.Response[Literal["Aggregate"], _Name, _Row]:
         """Send the query and return the server's answer."""
 
 class AsyncGetByName(GetClausesByName, AsyncGetBuilder, Generic[_State_co, _Name, _Row, _Checks_co]):
     def __checks__(self) -> _Checks_co: ...
-    def with_tenant(self, tenant: str) -> AsyncGetByName[Ready, _Name, _Row, _Checks_co]: ...
+    def with_tenant(self, tenant: str) -> AsyncGetByName[Ready, _Name, _Row, _Checks_co]:
+        """Query the objects of one tenant."""
     def with_alias(self, alias: str) -> AsyncGetByName[_State_co, Any, _Row, _Checks_co]: ...
     async def do(self: AsyncGetByName[Ready, Any, Any, Any]) -> dicts.Response[Literal["Get"], _Name, _Row]:
         """Send the query and return the server's answer."""
 
 class AsyncAggregateByName(AggregateClausesByName, AsyncAggregateBuilder, Generic[_State_co, _Name, _Row, _Checks_co]):
     def __checks__(self) -> _Checks_co: ...
-    def with_tenant(self, tenant: str) -> AsyncAggregateByName[Ready, _Name, _Row, _Checks_co]: ...
+    def with_tenant(self, tenant: str) -> AsyncAggregateByName[Ready, _Name, _Row, _Checks_co]:
+        """Aggregate the objects of one tenant."""
     async def do(
         self: AsyncAggregateByName[Ready, Any, Any, Any],
     ) -> dicts.Response[Literal["Aggregate"], _Name, _Row]:
@@ -94,14 +98,16 @@ class AsyncAggregateByName(AggregateClausesByName, AsyncAggregateBuilder, Generi
 class UncheckedGet(GetBuilder, Generic[_State_co]):
     """A query of a multi-tenant class with a computed selection."""
 
-    def with_tenant(self, tenant: str) -> UncheckedGet[Ready]: ...
+    def with_tenant(self, tenant: str) -> UncheckedGet[Ready]:
+        """Query the objects of one tenant."""
     def do(self: UncheckedGet[Ready]) -> JsonObject:
         """Send the query and return the server's answer."""
 
 class AsyncUncheckedGet(AsyncGetBuilder, Generic[_State_co]):
     """A query of a multi-tenant class with a computed selection."""
 
-    def with_tenant(self, tenant: str) -> AsyncUncheckedGet[Ready]: ...
+    def with_tenant(self, tenant: str) -> AsyncUncheckedGet[Ready]:
+        """Query the objects of one tenant."""
     async def do(self: AsyncUncheckedGet[Ready]) -> JsonObject:
         """Send the query and return the server's answer."""
 
