@@ -4,13 +4,19 @@ import subprocess
 import sys
 from contextlib import contextmanager
 
-WITHOUT_UVICORN = "import sys; sys.modules['uvicorn'] = None; from weaviate.gateway import main; sys.exit(main())"
+WITHOUT_UVICORN = "import sys; sys.modules['uvicorn'] = None; "
+AHEAD = "import time; time.time = lambda now=time.time: now() + {}; "
+MAIN = "from weaviate.gateway import main; raise SystemExit(main())"
 
 
 @contextmanager
-def gateway_process(upstream, *options, uvicorn=True):
-    """Return the process and its last port. Without `uvicorn`, it runs as if the extra were not installed."""
-    program = ["-m", "weaviate.gateway"] if uvicorn else ["-c", WITHOUT_UVICORN]
+def gateway_process(upstream, *options, uvicorn=True, ahead=0):
+    """Return the process and its last port.
+
+    Without `uvicorn`, it runs as if the extra were not installed. Its clock is `ahead` by some seconds.
+    """
+    patches = ("" if uvicorn else WITHOUT_UVICORN) + (AHEAD.format(ahead) if ahead else "")
+    program = ["-c", patches + MAIN] if patches else ["-m", "weaviate.gateway"]
     command = [sys.executable, *program, "--upstream", upstream, "--port=0", *options]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
         try:

@@ -61,7 +61,7 @@ def test_other_requests_are_passed_on_as_they_are():
     assert (request.method, request.target, request.content) == ("PUT", "/v1/objects/Article/1?tenant=a%20b", b"{}")
     assert dict(request.headers) == {"x-openai-api-key": "secret"}
     assert (response.status_code, response.content) == (404, b"<gone>")
-    assert response.headers == {"content-type": "text/html", "x-trace": "5"}
+    assert response.headers == {"content-type": "text/html", "x-trace": "5", "x-weaviate-date": ""}
 
 
 def test_the_server_answers_queries_while_it_has_graphql():
@@ -79,7 +79,11 @@ def test_queries_are_translated_when_graphql_is_off():
     responses = [ask(gateway, QUERY, authorization="Bearer key", x_cohere_api_key="secret") for _ in range(2)]
 
     assert [response.json() for response in responses] == [ARTICLES, ARTICLES]
-    assert responses[0].headers == {"content-type": "application/json", "access-control-allow-origin": "*"}
+    assert responses[0].headers == {
+        "content-type": "application/json",
+        "access-control-allow-origin": "*",
+        "x-weaviate-date": "",
+    }
     assert server.apis == ["graphql", "messages", "messages"]
     sent = dict(server.requests[-1].headers)
     assert (sent["authorization"], sent["x-cohere-api-key"]) == ("Bearer key", "secret")

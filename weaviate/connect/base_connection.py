@@ -43,7 +43,7 @@ from weaviate.connect.message_api import (
 from weaviate.connect.protobuf import encode
 from weaviate.connect.repeatable import is_paid, is_repeatable, may_be_timeout, may_have_run, timeout_error
 from weaviate.connect.retry import SLOW_SECONDS, will_pass
-from weaviate.connect.server_apis import LOCAL_TIME_HEADER, ServerApis
+from weaviate.connect.server_apis import LOCAL_TIME_HEADER, SERVER_DATE_HEADER, ServerApis
 from weaviate.connect.tracebacks import hide_secrets
 from weaviate.connect.transport import Deadline, Request, Timeouts, connection_error, extend_message, shortest
 from weaviate.exceptions import (
@@ -476,8 +476,8 @@ class BaseConnection:
                 self._log(request, outcome, started, attempt)
             if isinstance(outcome, WeaviateConnectionError):
                 return outcome
-            if "date" in outcome.headers:
-                self.apis.last_date = outcome.headers["date"], started, self.clock()
+            if date := outcome.headers.get(SERVER_DATE_HEADER, outcome.headers.get("date")):
+                self.apis.last_date = date, started, self.clock()
             if LOCAL_TIME_HEADER in outcome.headers:
                 self.apis.local_time = int(outcome.headers[LOCAL_TIME_HEADER])
             if outcome.status_code not in _REDIRECTS:

@@ -34,6 +34,9 @@ _OF_ONE_REQUEST = frozenset(
 LOCAL_TIME_HEADER = "x-weaviate-local-time"
 """The header by which local mode tells its clock, while one of its classes hides expired objects."""
 
+SERVER_DATE_HEADER = "x-weaviate-date"
+"""The header in which the gateway passes on the server's Date, or "" for none. Its own HTTP server sets Date anew."""
+
 _DRIFT = 0.0005
 """The fraction by which the speeds of two clocks may differ."""
 
@@ -52,7 +55,10 @@ class ServerApis:
     local_time: int | None = None
     """The clock of local mode at its last response, in milliseconds. None until a class there hides objects."""
     last_date: tuple[str, float, float] | None = None
-    """The header Date of the last response, unparsed, and the client's clock at the start and end of its request."""
+    """The last header Date, unparsed, and the client's clock at the start and end of its request.
+
+    Replies of the message API have none. A client that only searches gets one a minute, with the class definition.
+    """
     _best_date: tuple[float, float] | None = None
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:

@@ -26,7 +26,7 @@ from weaviate.connect.connection import BaseConnection
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.flow import drive, respond
 from weaviate.connect.retry import RetryPolicy
-from weaviate.connect.server_apis import ServerApis, credential_in
+from weaviate.connect.server_apis import SERVER_DATE_HEADER, ServerApis, credential_in
 from weaviate.connect.tracebacks import hide_secrets
 from weaviate.connect.transport import Request, Response, Timeouts
 from weaviate.exceptions import (
@@ -246,6 +246,7 @@ class Gateway:
         if response.status_code == 401:
             self._callers.forget(request)
         headers = {name: value for name, value in response.headers.items() if name not in _NOT_PASSED_ON}
+        headers.setdefault(SERVER_DATE_HEADER, response.headers.get("date", ""))
         return replace(response, headers=headers)
 
     def _answer_queries(self, request: Request) -> Steps[Response]:
@@ -367,7 +368,7 @@ def _error(status: int, message: str) -> Response:
 
 
 def _json(status: int, body: Any) -> Response:
-    return Response(status, {"content-type": "application/json"}, orjson.dumps(body))
+    return Response(status, {"content-type": "application/json", SERVER_DATE_HEADER: ""}, orjson.dumps(body))
 
 
 # The gateway's cache. Each credential has its own entry, which expires.
