@@ -192,13 +192,15 @@ class _WithoutDepth(Visitor):
 def document_shape(node: Any) -> tuple[Any, ...]:
     """Return a cache key for a document: its structure without literal strings, numbers, booleans and vectors.
 
-    The strings in a `path` stay in the key, because they are property names.
+    The strings in a `path` stay in the key, because they are property names. The length of a list does not.
     """
     if isinstance(node, ObjectFieldNode) and node.name.value == "path":
         return ("path", *_steps(node.value))
     if isinstance(node, Node):
         if node.kind in _VALUES or (isinstance(node, VectorValueNode) and node.vector is not None):
             return (node.kind,)
+        if isinstance(node, ListValueNode):
+            return (node.kind, frozenset(map(document_shape, node.values)))
         return (node.kind, *(document_shape(getattr(node, key)) for key in node.keys if key != "loc"))
     if isinstance(node, (tuple, list)):
         return tuple(document_shape(item) for item in node)  # pyright: ignore[reportUnknownVariableType]
