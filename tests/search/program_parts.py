@@ -132,11 +132,12 @@ def tenant_key(admin, name):
 
 
 @functools.lru_cache(64)
-def generated_class(definition):
+def generated_class(definition, *required):
     from weaviate_codegen.classes.module import module
+    from weaviate_codegen.classes.required import with_required
     from weaviate_codegen.classes.schema import read_schema
 
-    (item,) = classes = read_schema({"classes": [json.loads(definition)]}, {})
+    (item,) = classes = with_required(read_schema({"classes": [json.loads(definition)]}, {}), required)
     variables = {"__name__": "drawn"}
     exec(module(classes), variables)
     return variables[item.identifier]

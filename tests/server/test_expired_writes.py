@@ -9,6 +9,7 @@ import httpx2
 import pytest
 
 import weaviate
+from tests.gateway.process import gateway_process
 from tests.server.roles_guide import SETTINGS
 from tests.support.cluster import CLASS, ClusterNode
 from tests.support.definitions import prop
@@ -215,6 +216,18 @@ def test_a_free_uuid_takes_one_request(admin, url):
     assert network.methods == ["POST"]
 
 
+def test_a_lookup_of_more_uuids_than_before_does_not_read_the_class_again(admin, url):
+    memory, network = create(admin), Network()
+
+    with weaviate.Client(url, ROOT, transport=network, additional_config=weaviate.Config(query_api="search")) as client:
+        for size in 2, 3:
+            network.methods.clear()
+            where = {"path": ["id"], "operator": "ContainsAny", "valueText": [str(uuid_of(n)) for n in range(size)]}
+            client.query.get(memory.__collection__, ["until"]).with_where(where).do()
+
+    assert network.methods == ["POST"]
+
+
 def test_an_object_is_gone_in_the_second_in_which_it_expires(admin):
     memory = create(admin)
 
@@ -252,6 +265,16 @@ def test_an_upsert_patches_an_object_that_another_writer_has_just_renewed(admin,
     assert (found.n, found.text) == (0, "new")
 
 
+def test_an_upsert_removes_nothing_for_a_row_that_lacks_a_required_property(client):
+    given = client.schema.get(with_two_expired(client))
+    memory = typed(given, f"{given['class']}.topic")
+
+    with pytest.warns(UserWarning, match="1 of 2 .*topic"):
+        client.batch.update_objects(memory, rows(2, 0, until=tomorrow()), upsert=True)
+
+    assert stored(client, memory, "n") == [0, 1, 2, 3]
+
+
 def test_a_duration_that_another_client_has_just_lengthened_counts(admin, url):
     memory = with_two_expired(admin)
 
@@ -269,6 +292,19 @@ def test_the_date_of_a_proxy_removes_nothing(admin, url):
         with pytest.raises(ObjectAlreadyExistsException):
             client.data_object.create(memory(), uuid=uuid_of(2))
         assert client.batch.import_objects(rows(2), memory, if_exists="skip").skipped == 1
+
+
+@pytest.mark.parametrize("api", ["graphql", "search"])
+def test_the_clock_of_the_gateway_hides_nothing(server, api):
+    url = server(NEWEST, env=NO_CLEAN_UP | {"DISABLE_GRAPHQL": "true"}).url
+
+    with gateway_process(url, ahead=2 * DAY) as (_, port):
+        config = weaviate.Config(query_api=api)
+        with weaviate.Client(f"http://127.0.0.1:{port}", additional_config=config) as client:
+            memory = with_two_expired(client)
+
+            assert numbers(client.data_object.iterate(memory)) == [2, 3]
+            assert [client.query.aggregate(memory).with_meta_count().do()[0].count for _ in range(2)] == [2, 2]
 
 
 @pytest.mark.parametrize("level", ["ONE", "QUORUM"])

@@ -24,9 +24,9 @@ def definition(start="until", seconds=0, **settings):
     }
 
 
-def typed(given):
+def typed(given, *required):
     """Return the class that `weaviate-codegen classes` writes for a definition."""
-    return generated_class(json.dumps(given))
+    return generated_class(json.dumps(given), *required)
 
 
 def create(client, start="until", seconds=0, **settings):

@@ -22,7 +22,7 @@ from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Callable, Sequence
 
     from weaviate._server.hidden_expiry import Expiry
     from weaviate.connect.base_connection import BaseConnection
@@ -105,9 +105,10 @@ class ExpiringClass:
         dates = yield from self.dates()
         return (yield from QueryApi(self.connection).among(self._name, self.tenant, uuids, selected=dates))
 
-    def make_room(self, uuid: str, *, dry_run: bool = False) -> Flow[bool]:
+    def make_room(self, uuid: str, check: Callable[[], object] = lambda: None, *, dry_run: bool = False) -> Flow[bool]:
         """Remove the object with a uuid if it has expired. Return True if no object has the uuid afterward.
 
+        `check` runs before the removal, and can prevent it with an error.
         Raises `ExpiredObjectError` if an object stays although it seems to have expired.
         """
         try:
@@ -125,6 +126,7 @@ class ExpiringClass:
             # The cached duration may be stale, and a proxy may have sent its own date. So the server must agree.
             if (yield from self.shown([uuid])):
                 return False
+            check()
             if dry_run or (yield from self._delete_unless_renewed(found, expiry)):
                 return True
         except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:

@@ -14,6 +14,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import ABOUT, UNNAMED, has_only_default_vector, omit, properties_by_name, section
@@ -261,11 +262,15 @@ class Changes:
         ]
 
     def _make_room(self, change: Change, *, dry_run: bool = False) -> Flow[bool]:
-        """Remove an expired object that is in the way of an upsert. Return True if the uuid is known to be free."""
+        """Remove an expired object that is in the way of an upsert. Return True if the uuid is known to be free.
+
+        If the row is not enough for a new object, its error is raised, and the expired object stays.
+        """
         if change.expiring is None:
             return False
         try:
-            return (yield from change.expiring.make_room(change.body["id"], dry_run=dry_run))
+            check = partial(self._creation, change)
+            return (yield from change.expiring.make_room(change.body["id"], check, dry_run=dry_run))
         except ExpiredObjectError:
             if not change.expiring.is_renewed_by(change.body["properties"]):
                 raise
@@ -306,7 +311,6 @@ class Changes:
             body["class"], body["id"], consistency_level=self._level, tenant=body.get("tenant")
         )
         if response.status_code in EXISTS and (yield from self._make_room(change, dry_run=True)):
-            self._creation(change)
             return True
         creates_tenants = section(self._definition or {}, "multiTenancyConfig").get("autoTenantCreation")
         is_missing = response.status_code == 404 or bool(
