@@ -287,7 +287,8 @@ def _attempt(query: StagedQuery, parts: Sequence[_ClassPart]) -> StageFlow[JsonO
     for flow in flows:
         first_request = yield from _until_request(flow)
         requests.append(cast("ClassRequest", first_request))
-    changed = {id(part.request): request for part, request in zip(parts, requests, strict=True) if request.reasons}
+    pairs = zip(parts, requests, strict=True)
+    changed = {id(part.request): request for part, request in pairs if _is_rewritten(request, part.request)}
     reason = " and ".join(dict.fromkeys(reason for request in requests for reason in request.reasons))
     answer: JsonObject = (
         yield query.with_requests(lambda each: changed.get(id(each), each), reason) if changed else query
@@ -303,6 +304,12 @@ def _attempt(query: StagedQuery, parts: Sequence[_ClassPart]) -> StageFlow[JsonO
         elif warning := part.warning():
             warn_caller(warning, UserWarning)
     return answer
+
+
+def _is_rewritten(request: ClassRequest, original: ClassRequest) -> bool:
+    """Return False if the workarounds have replaced no part of a request that is sent."""
+    sent = "name", "key", "arguments", "selection", "hidden"
+    return any(getattr(request, part) is not getattr(original, part) for part in sent)
 
 
 def _finish(

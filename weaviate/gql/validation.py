@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, field
 from datetime import date
-from functools import cached_property
+from functools import cache, cached_property
 from typing import TYPE_CHECKING, Any, cast
 
 from graphql import GraphQLError, GraphQLSchema, Visitor, validate, value_from_ast_untyped, visit
@@ -18,6 +18,7 @@ from graphql.language import (
     EnumValueNode,
     FieldNode,
     ListValueNode,
+    NameNode,
     Node,
     ObjectFieldNode,
     ObjectValueNode,
@@ -194,6 +195,8 @@ def document_shape(node: Any) -> tuple[Any, ...]:
 
     The strings in a `path` stay in the key, because they are property names. The length of a list does not.
     """
+    if isinstance(node, NameNode):
+        return (node.value,)
     if isinstance(node, ObjectFieldNode) and node.name.value == "path":
         return ("path", *_steps(node.value))
     if isinstance(node, Node):
@@ -201,10 +204,18 @@ def document_shape(node: Any) -> tuple[Any, ...]:
             return (node.kind,)
         if isinstance(node, ListValueNode):
             return (node.kind, frozenset(map(document_shape, node.values)))
-        return (node.kind, *(document_shape(getattr(node, key)) for key in node.keys if key != "loc"))
+        kind: type = type(node)
+        parts = [getattr(node, key) for key in _keys_of(kind)]
+        return (node.kind, *[document_shape(part) if part else None for part in parts])
     if isinstance(node, (tuple, list)):
         return tuple(document_shape(item) for item in node)  # pyright: ignore[reportUnknownVariableType]
     return (node,)
+
+
+@cache
+def _keys_of(kind: type[Node]) -> list[str]:
+    """Return the attributes of a kind of node. graphql-core computes them at each access."""
+    return [key for key in kind.keys if key != "loc"]
 
 
 _VALUES = frozenset({"string_value", "int_value", "float_value", "boolean_value"})
