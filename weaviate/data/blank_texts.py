@@ -42,7 +42,7 @@ def warn_of_blank_texts(
         catalog = Catalog.of(connection)
         definition = catalog.known_class(name)
         if definition is None and not isinstance(model, type):
-            definition = catalog.recall(("written", name)).value  # however old: a tokenization rarely changes
+            definition = catalog.recall(("blank texts", name)).value  # however old: a tokenization rarely changes
         exposed = exposed_properties(connection, definition, model)
         for found in blank_properties(properties, exposed):
             warn_once(connection, name, found, partial(warn_caller, category=UserWarning))
@@ -64,7 +64,7 @@ def remember_created(connection: BaseConnection, classes: Iterable[JsonObject]) 
 def remember_class(connection: BaseConnection, name: str, definition: JsonObject) -> None:
     """Let writes to the class `name` warn, until this client deletes it, changes it, or reads another definition."""
     if names := harmed_by_blank_texts(definition, connection.apis.release):
-        Catalog.of(connection).keep(("written", name), definition)
+        Catalog.of(connection).keep(("blank texts", name), definition)
         connection.apis.field_properties[name] = names
     else:
         forget_class(connection, name)
