@@ -61,6 +61,7 @@ def client(newer, api):
         yield client
 
 
+@pytest.mark.stress
 def test_a_generated_client_defaults_to_the_package_of_its_module(newer, api, tmp_path, monkeypatch):
     schema, out = tmp_path / "schema.json", tmp_path / "with_newer_api.py"
     schema.write_text('{"class": "Scone"}')
@@ -118,6 +119,7 @@ def test_fields_have_the_descriptions_of_the_server(api, file):
     assert lines[field + 1] == '    """What the server \'\'\'says/"""'
 
 
+@pytest.mark.stress
 def test_without_definitions_it_says_which_it_took_and_a_check_finds_the_difference(newer, api, capsys):
     status, printed = run(newer.url, Path(api.__file__).parent, "--check")
 
@@ -128,6 +130,7 @@ def test_without_definitions_it_says_which_it_took_and_a_check_finds_the_differe
     assert "pip download" in notes
 
 
+@pytest.mark.stress
 def test_a_wheel_gives_the_same_package_as_the_source_and_is_not_run(newer, api, tmp_path):
     protoc(newer.proto, f"--python_out={tmp_path}")
     with zipfile.ZipFile(tmp_path / "client.whl", "w") as wheel:
@@ -147,6 +150,7 @@ def test_what_has_no_definitions_writes_nothing(newer, tmp_path, capsys, name):
     assert not (tmp_path / "api").exists()
 
 
+@pytest.mark.stress
 def test_a_check_accepts_the_names_that_earlier_versions_gave_to_operations(newer, api, tmp_path):
     facade = shutil.copytree(Path(api.__file__).parent, tmp_path / "old") / "rest" / "facade" / "search.py"
     facade.write_text(facade.read_text().replace("bm25", "bm_25"))

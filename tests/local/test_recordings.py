@@ -18,11 +18,14 @@ if TYPE_CHECKING:
     from tests.support.stand_ins import Exchange
 
 SCENARIOS = {name: steps for path in RECORDINGS for name, steps in load(path).items()}
+LONG = {"filters on text", "filters on values"}
 METRICS = ("dot", "l2-squared", "manhattan", "hamming")
 MEASURED = ["near a vector", "named vectors", *(f"distance {metric}" for metric in METRICS)]
 
 
-@pytest.mark.parametrize("name", SCENARIOS)
+@pytest.mark.parametrize(
+    "name", [pytest.param(name, marks=pytest.mark.exhaustive) if name in LONG else name for name in SCENARIOS]
+)
 def test_the_answers_are_those_of_the_server(name: str, exchange: Exchange) -> None:
     steps = SCENARIOS[name]
     if importlib.util.find_spec("phonenumbers") is None and '"input"' in json.dumps(steps):

@@ -5,6 +5,8 @@ import re
 import sys
 import tomllib
 
+import pytest
+
 from tests.support.paths import ROOT
 
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
@@ -45,6 +47,7 @@ def sources(*folders):
     return [path for folder in folders for path in (ROOT / folder).rglob("*.py")]
 
 
+@pytest.mark.exhaustive
 def test_every_imported_package_is_a_dependency_or_in_an_extra():
     extras = [line for extra, lines in PROJECT["optional-dependencies"].items() if extra != "dev" for line in lines]
 

@@ -128,6 +128,7 @@ def test_stubs_with_pages_accept_right_calls_and_know_typed_results(checker, tmp
 
 
 @pytest.mark.filterwarnings("ignore")
+@pytest.mark.exhaustive
 def test_the_examples_of_its_documentation_run(release, tmp_path_factory, monkeypatch, capsys, caplog):
     caplog.set_level(logging.WARNING, "weaviate")  # a page may change it, and the fixture resets it
     failed = {}

@@ -6,11 +6,13 @@
 import gzip
 
 import orjson
+import pytest
 
 from tests.programs.explore import RECORDINGS
 from tests.search.comparison import answer_recorded, difference
 
 
+@pytest.mark.exhaustive
 def test_messages_and_answers_are_those_of_a_real_server():
     recordings = orjson.loads(gzip.decompress(RECORDINGS.read_bytes()))
 

@@ -58,7 +58,14 @@ def admin(url):
         yield client
 
 
-@pytest.fixture(params=[("1.39", "graphql"), (NEWEST, "auto"), ("local", "auto")], ids="-".join)
+@pytest.fixture(
+    params=[
+        pytest.param(("1.39", "graphql"), marks=pytest.mark.starts_server("1.39")),
+        pytest.param((NEWEST, "auto"), marks=pytest.mark.starts_server(NEWEST)),
+        ("local", "auto"),
+    ],
+    ids="-".join,
+)
 def client(request):
     version, api = request.param
     place = [":memory:"] if version == "local" else [url_of(request.getfixturevalue("server"), version), ROOT]

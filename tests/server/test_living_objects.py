@@ -22,7 +22,15 @@ EXPIRED = {*range(12), *range(12, 60, 3), 59}
 LIVING = [n for n in range(60) if n not in EXPIRED]
 
 
-@pytest.fixture(params=[("1.39", "graphql"), ("1.39", "auto"), (NEWEST, "auto"), ("local", "auto")], ids="-".join)
+@pytest.fixture(
+    params=[
+        pytest.param(("1.39", "graphql"), marks=pytest.mark.starts_server("1.39")),
+        pytest.param(("1.39", "auto"), marks=pytest.mark.starts_server("1.39")),
+        pytest.param((NEWEST, "auto"), marks=pytest.mark.starts_server(NEWEST)),
+        ("local", "auto"),
+    ],
+    ids="-".join,
+)
 def client(request):
     version, api = request.param
     url = ":memory:" if version == "local" else request.getfixturevalue("server")(version, env=NO_CLEAN_UP).url

@@ -46,7 +46,7 @@ def test_the_story_is_the_same_everywhere(address, told_in_memory):
     assert {"How the moon moves the ocean (sea)", "{'title': 'How the moon moves the ocean'}"} < set(results(told))
 
 
-@pytest.mark.smoke
+@pytest.mark.tools
 def test_a_type_checker_finds_the_typo_of_the_tour_and_nothing_else(told_in_memory):
     (error,) = (line for line in results(told_in_memory) if re.match(r"\S+:\d+:", line))
 

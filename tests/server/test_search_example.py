@@ -57,7 +57,7 @@ def provider():
 REAL = [pytest.param(name, marks=pytest.mark.starts_server(NEWEST)) for name in (NEWEST, f"{NEWEST}_without_graphql")]
 
 
-@pytest.fixture(scope="module", params=["local_mode", *REAL])
+@pytest.fixture(scope="module", params=[pytest.param("local_mode", marks=pytest.mark.stress), *REAL])
 def client(request, provider):
     """A client of the server that the example finds in its environment. The server has the class."""
     definition = json.loads(SCHEMA.read_text())

@@ -33,6 +33,7 @@ def test_the_guide_lists_each_piece_that_strict_refuses() -> None:
 
 
 @pytest.mark.parametrize("options", [[], ["--strict"]], ids=["loose", "strict"])
+@pytest.mark.exhaustive
 def test_the_right_pieces_and_the_corrected_mistakes_run(
     options: list[str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

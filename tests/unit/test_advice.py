@@ -181,6 +181,7 @@ def test_paths_from_the_client_or_the_package_exist():
         assert missing(rf"(?<![\w./-])((?:client|weaviate|{RESOURCES})(?:\.[A-Za-z_]\w*)+)", exists) == []
 
 
+@pytest.mark.exhaustive
 def test_methods_exist():
     assert missing(rf"(?<![\w{HOLE}])([A-Za-z]\w+)\(", names().__contains__) == []
 

@@ -34,6 +34,7 @@ def test_nothing_imports_from_a_conftest_or_from_a_test_file():
     assert found == [("test_checkpoints.py", "from tests.unit.migration import test_interruptions as old")]
 
 
+@pytest.mark.exhaustive
 def test_no_modules_import_each_other_in_a_circle():
     assert architecture.import_circle(architecture.read(source_folders())) == []
 

@@ -58,6 +58,7 @@ def menu(tmp_path):
     return tmp_path / "menu.db"
 
 
+@pytest.mark.tools
 def test_redirected_json_is_utf_8(menu):
     shown = python("-m", "weaviate", "schema", "show", "--json", "--url", menu)
 

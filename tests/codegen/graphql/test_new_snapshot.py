@@ -20,6 +20,7 @@ def snapshots(tmp_path):
     return folder
 
 
+@pytest.mark.stress
 def test_what_needs_modules_or_other_classes_stays(snapshots):
     assert schema_module(all_documents(snapshots)) == schema_module(all_documents(SNAPSHOTS))
 

@@ -170,6 +170,7 @@ def test_latency_does_not_keep_dynamic_sizes_small():
     assert settled_size(FaultServer(), Clock(), lambda count: 0.02 + count / 10_000) == MAX_DYNAMIC_SIZE
 
 
+@pytest.mark.stress
 def test_a_busy_node_gets_smaller_requests(server):
     server.nodes = [
         {"batchStats": {"queueLength": 80, "ratePerSecond": 10}},

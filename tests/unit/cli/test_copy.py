@@ -80,6 +80,7 @@ def test_a_second_copy_takes_what_changed(command: Command, library: Path, targe
         assert copied_library.contents(new) == copied_library.contents(old)
 
 
+@pytest.mark.stress
 def test_an_interrupted_copy_goes_on(command: Command, tmp_path: Path) -> None:
     """Objects are compared in pages, so there are more than fit in one."""
     source, target = tmp_path / "source.db", tmp_path / "target.db"

@@ -227,6 +227,7 @@ def test_a_dry_run_does_not_use_up_the_warning():
 
 
 @pytest.mark.parametrize("call", ["import", "update"])
+@pytest.mark.stress
 def test_a_job_that_the_warning_ends_accounts_for_every_row_that_it_took(call):
     client = library()
     rows = ({"id": uid(number + 2), "tags": ["sea" * (number != 250)]} for number in range(400))

@@ -173,6 +173,7 @@ def test_any_uuids_with_any_settings_and_stops(where, uuids, size, parallel, sto
 
 
 @pytest.mark.parametrize("where", [None, THIRD], ids=["all", "filter"])
+@pytest.mark.stress
 def test_an_export_continues_after_the_last_batch(client, where):
     third = fill(client, RANDOM)
     found, position = [], None

@@ -82,6 +82,7 @@ def test_a_parquet_file_does_not_load_pandas(tmp_path):
     assert subprocess.check_output([sys.executable, "-c", program, tmp_path / "a.parquet"]).split() == [b"1", b"False"]
 
 
+@pytest.mark.stress
 def test_each_row_of_a_generator_may_bring_a_new_key(client):
     start = time.process_time()
 

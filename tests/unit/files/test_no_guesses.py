@@ -149,6 +149,7 @@ def test_a_long_cell_leaves_the_limit_of_the_module_csv_alone(books):
     assert (len(books.column("v")[0]), csv.field_size_limit()) == (200_000, limit)
 
 
+@pytest.mark.stress
 def test_a_line_beyond_the_limit(books):
     path = books.file("a.csv.gz", gzip.compress(b"v\n") + gzip.compress(b"a" * 2**20) * 200)
 

@@ -32,6 +32,7 @@ def test_a_failed_row_keeps_its_index_and_line_among_skipped_ones(books):
     assert "the row has no uuid" in result.failed[2].reason
 
 
+@pytest.mark.stress
 def test_a_later_row_replaces_one_that_the_same_import_has_stored(books):
     books.create(title="text")
     books.client.batch.configure(batch_size=1, dynamic=False, num_workers=1, callback=None)

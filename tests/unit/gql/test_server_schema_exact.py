@@ -37,6 +37,7 @@ def built(schema, features, **options):
 
 @pytest.mark.parametrize("schema", ["library", "minimal"])
 @pytest.mark.parametrize("server", ["1.24", "1.30", "1.39"])
+@pytest.mark.exhaustive
 def test_the_schema_of_a_server_without_modules(server, schema):
     made = built(definitions(schema), ServerFeatures(version(server)))
 
