@@ -599,7 +599,8 @@ def test_a_blank_text_in_a_field_property(client, make_class, check, back_end):
 def test_the_guide_has_a_row_for_each_fault():
     table = (ROOT / "docs/reference/server-faults.md").read_text("utf-8").split("\n## The bugs")[1]
     table = table.partition("\n## ")[0]
-    rows = [line for line in table.splitlines() if line.startswith("| ") and not line.startswith("| bug |")]
+    tables = [part.splitlines() for part in table.split("\n\n") if part.startswith("| bug |")]
+    rows = [row for lines in tables for row in lines[2:]]
 
     assert len(rows) == sum(isinstance(each, faults.Fault) for each in vars(faults).values())
 
