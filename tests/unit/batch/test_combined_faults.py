@@ -303,6 +303,20 @@ def test_an_object_that_awaits_a_late_write_is_not_forgotten_when_others_are_sen
     assert [uuid for sent in server.sent[3:] for uuid in sent] == [TWO, THREE]
 
 
+def test_an_object_that_awaits_a_late_write_does_not_replace_a_version_that_was_stored_meanwhile(make_batch, clock):
+    server = Server("timeout", "", "500", ["stored", None])
+    server.before_batch = lambda _: clock.sleep(60 * (not server.plan))
+    batch = make_batch(server)
+    add(batch, ONE)
+    batch.flush()
+
+    add(batch, ONE, n=2)
+    add(batch, ONE, n=3)
+    batch.flush()
+
+    assert server.value(ONE) == 3
+
+
 def test_a_reference_that_awaits_a_late_write_may_be_stored_if_it_cannot_be_looked_up(make_batch):
     server = Server("timeout")
     server.lookup_statuses = [403]
@@ -525,25 +539,27 @@ def test_a_flush_with_a_timeout_keeps_the_shorter_timeouts_of_the_client(make_ba
     assert (server.deadlines[0].connect, server.deadlines[0].read) == (2, 5)
 
 
-def test_a_flush_that_runs_out_of_time_while_a_stalled_server_is_awaited_keeps_its_objects(make_batch):
+@pytest.mark.parametrize(("kind", "sent"), [("ConnectTimeout", False), ("ConnectionError", True)])
+def test_a_flush_that_runs_out_of_time_while_a_server_is_awaited_keeps_its_objects(make_batch, clock, kind, sent):
     class Stalled(Server):
         def send(self, request, deadline):
             if self.objects:
                 self.deadlines.append(deadline.at)
-                raise connection_error("timed out", "ConnectTimeout", sent=False)
+                clock.sleep(11 * (request.method == "POST"))
+                raise connection_error("no response", kind, sent=sent)
             return super().send(request, deadline)
 
     server = Stalled()
     batch = make_batch(server)
     add(batch, ONE)
     with batch:
-        batch.flush(timeout=40)
+        batch.flush(timeout=60)
 
         add(batch, TWO)
-        batch.flush(timeout=40)
+        batch.flush(timeout=60)
 
         assert batch.snapshot().pending == 1
-        assert None not in server.deadlines
+        assert max(server.deadlines) <= clock.now
         batch.empty_objects()
 
 
@@ -561,12 +577,13 @@ def test_each_stored_request_gives_back_one_retry_of_the_budget(make_batch, call
     assert len(server.batches) == 6
 
 
+@pytest.mark.filterwarnings("ignore:Dep002")
 def test_objects_per_minute_limits_the_objects_of_one_request(make_batch):
     server = Server()
     batch = make_batch(server, objects_per_minute=60, batch_size=None)
 
     add(batch, ONE, TWO)
-    batch.flush()
+    batch.create_objects()
 
     assert server.sent == [[ONE], [TWO]]
 

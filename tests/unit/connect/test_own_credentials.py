@@ -10,7 +10,9 @@ from tests.support.definitions import prop
 from tests.support.stand_ins import ScriptedLocalMode, answer
 from tests.unit.connect.login_world import TOKEN_ENDPOINT, WEAVIATE, World, failing, status
 from weaviate import AuthApiKey, AuthBearerToken, AuthClientPassword
+from weaviate._server.catalog import Catalog
 from weaviate.exceptions import (
+    AuthenticationFailedException,
     QueryValueError,
     UnauthorizedException,
     WeaviateConnectionError,
@@ -231,19 +233,16 @@ def test_a_caller_whose_function_fails_once_does_not_see_the_classes_of_the_call
         ask(client)
 
 
-def test_a_user_with_a_function_has_an_entry_in_the_cache_for_each_class():
-    server = ScriptedLocalMode()
-    config = weaviate.Config(query_api="search")
-    client = weaviate.Client(WEAVIATE, AuthApiKey(lambda: "ann"), transport=server, additional_config=config)
-    rows = {"Book": {"size": "large"}, "Shoe": {"size": 42}}
-    for name, row in rows.items():
-        client.data_object.create(row, name)
+def test_an_entry_of_the_cache_is_not_found_by_another_key_or_by_another_unknown_caller():
+    client = Roles().client("ann").with_options(headers={"Authorization": [].pop}, retry=False)
+    catalog = Catalog.of(client._connection)
 
     for _ in range(2):
-        server.requests.clear()
-        assert {name: client.query.get(name, ["size"]).do()["data"]["Get"][name][0] for name in rows} == rows
-
-    assert len(server.requests) == 2
+        with pytest.raises(AuthenticationFailedException):
+            client.schema.get()
+        assert not catalog.recall("Secret").is_current
+        catalog.keep("Secret", {})
+        assert [catalog.recall(key).is_current for key in ("Secret", "Public")] == [True, False]
 
 
 def test_a_copy_with_a_function_does_not_share_the_cache_of_a_client_without_credentials():

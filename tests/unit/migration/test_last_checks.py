@@ -279,3 +279,9 @@ def test_a_setting_that_the_source_has_gained_is_a_change():
 
 def test_a_page_whose_objects_were_deleted_identifies_no_class():
     assert evidence.identify_by([]) == []
+
+
+def test_another_description_is_no_unplanned_setting():
+    order = order_of(wanted=WANTED | {"description": "Planned"})
+
+    assert not evidence.unplanned_settings(order, WANTED | {"description": "Other"})
