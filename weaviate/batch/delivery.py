@@ -27,6 +27,7 @@ from weaviate._server.patience import (
 )
 from weaviate.batch.chunks import Chunk, Result
 from weaviate.batch.items import SENT, batch_request, fit_single_rows, in_rounds, with_single_rows
+from weaviate.batch.key_renewal import renew, renew_if_refused, renew_provider_keys
 from weaviate.batch.outcomes import (
     LOOKUPS_AT_ONCE,
     Rejections,
@@ -39,7 +40,6 @@ from weaviate.batch.outcomes import (
     unloaded_classes,
 )
 from weaviate.batch.payloads import is_message
-from weaviate.batch.senders import renew, renew_if_refused, renew_provider_keys
 from weaviate.batch.settings import DefaultRetries
 from weaviate.batch.silence import SilenceCheck
 from weaviate.connect.fallback import Fallback
