@@ -1,6 +1,6 @@
 """Local mode: a Weaviate server in this process, with its data in memory or in one SQLite file.
 
-It behaves like the server version `meta.VERSION`. Modules are imported when a request first needs them.
+It behaves like the server version `exchange.VERSION`. Modules are imported when a request first needs them.
 """
 
 from typing import TYPE_CHECKING

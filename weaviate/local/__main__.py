@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING
 from weaviate._core.terminal import CommandParser, escape_unknown_characters
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.embedding_model import DEFAULT_MODEL, ModelVectorizer
+from weaviate.local.exchange import VERSION
 from weaviate.local.http_server import wait_for_signal
-from weaviate.local.meta import VERSION
 from weaviate.local.server_settings import VARIABLES, data_file
 from weaviate.local.serving import serve
 from weaviate.local.vectorizer import HashingVectorizer

@@ -14,9 +14,8 @@ from typing import TYPE_CHECKING, Any
 import orjson
 
 from weaviate.exceptions import WeaviateConnectionError
-from weaviate.local.exchange import LocalResponse, Refusal
+from weaviate.local.exchange import VERSION, LocalResponse, Refusal
 from weaviate.local.json_values import mapping, sequence
-from weaviate.local.meta import VERSION
 from weaviate.local.objects.property_values import date_text
 
 if TYPE_CHECKING:

@@ -8,6 +8,9 @@ from typing import TYPE_CHECKING, Any, TypeVar
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+VERSION = "1.39.0"
+"""The server version that local mode behaves like."""
+
 
 # Errors that become the server's answer to a request. The server has four shapes of error bodies.
 #

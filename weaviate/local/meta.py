@@ -5,16 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.startup import LOCAL_MODE_HEADER
-from weaviate.local.exchange import LocalResponse, Refusal
+from weaviate.local.exchange import VERSION, LocalResponse, Refusal
 from weaviate.local.modules import MODULE, module_names
 
 if TYPE_CHECKING:
     from weaviate.local.exchange import LocalRequest
     from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
-
-VERSION = "1.39.0"
-"""The server version that local mode behaves like."""
 
 LINKS = (
     ("/meta", "Meta information about this instance/cluster", None),

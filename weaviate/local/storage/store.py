@@ -7,8 +7,7 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import release_numbers
-from weaviate.local.exchange import Refusal, ServerError
-from weaviate.local.meta import VERSION
+from weaviate.local.exchange import VERSION, Refusal, ServerError
 from weaviate.local.storage.collection import ONLY, Collection, History
 from weaviate.local.storage.partition import Partition, StoredObject
 from weaviate.local.storage.stale_states import follow_write
