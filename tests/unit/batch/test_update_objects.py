@@ -13,7 +13,7 @@ import pydantic
 import pytest
 
 import weaviate
-from tests.support.stand_ins import META, URL, ScriptedLocalMode, answer
+from tests.support.stand_ins import META, URL, AsyncTransport, ScriptedLocalMode, answer
 from tests.typing.typed_library import Article
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException, WeaviateConnectionError
 from weaviate.local import HashingVectorizer
@@ -135,6 +135,23 @@ def test_a_typed_class_takes_typed_values_and_conditions(client, capsys):
 
     assert (values(client), values(client, "wordCount")) == (["a", "long"], [1, 2])
     assert "1/1" in capsys.readouterr().err
+
+
+def test_a_later_row_does_not_overtake_a_slow_row_for_the_same_object(client, server):
+    class SlowLink(AsyncTransport):
+        async def send(self, request, deadline):
+            if request.method == "PATCH" and b"slow" in request.content:
+                for _ in range(100):  # other requests can finish meanwhile
+                    await asyncio.sleep(0)
+            return await super().send(request, deadline)
+
+    async def update(rows):
+        async with weaviate.AsyncClient(URL, transport=SlowLink(server)) as other:
+            await other.batch.update_objects("Article", rows)
+
+    asyncio.run(update([{"id": A, "title": title} for title in ("first", "slow", "last")]))
+
+    assert values(client) == ["last", "b"]
 
 
 def test_rows_for_one_object_apply_in_their_order_also_if_a_generator_reuses_them(client):

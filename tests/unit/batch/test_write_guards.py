@@ -5,6 +5,7 @@ import pytest
 from tests.support.definitions import prop, uid
 from tests.support.filtered_writes import Notes, all_of, any_of, each_write, negated, where
 from tests.support.stand_ins import answer
+from weaviate.connect.protobuf import decode
 from weaviate.exceptions import QueryValueError, UnexpectedStatusCodeException, WeaviateQueryError
 from weaviate.local.server_settings import Settings
 
@@ -133,6 +134,22 @@ def test_a_dry_run_deletes_nothing_and_counts_what_the_delete_removes(route, opt
     for result, is_dry in (preview, True), (notes.result, False):
         assert (result["dryRun"], result["match"]["where"]["valueText"]) == (is_dry, "sea")
         assert [result["results"][key] for key in ("matches", "successful", "failed")] == [1, not is_dry, 0]
+
+
+@pytest.mark.parametrize(("dry_run", "deleted"), [(True, []), (False, [0])])
+def test_a_delete_that_is_sent_again_for_a_failed_shard_keeps_its_dry_run(dry_run, deleted):
+    notes = Notes(["sea", "salt"], query_api="search", answers={"/v1/batch/objects": answer(403)})
+    forward = notes.script
+
+    def fail_verbose_replies(request, send):
+        if request.target.endswith("BatchDelete") and decode("BatchDeleteRequest", request.content)["verbose"]:
+            return answer(500, {"code": "unknown", "message": "batch delete reply"})
+        return forward(request, send)
+
+    notes.script = fail_verbose_replies
+
+    assert notes.delete(FIRST, dry_run=dry_run, output="verbose") == deleted
+    assert notes.result["results"]["matches"] == 1
 
 
 def test_a_dry_run_updates_nothing(notes):

@@ -169,6 +169,28 @@ def test_deletes_may_be_lost_if_auto_schema_took_the_name():
     assert scene.objects().keys() == {TWO, THREE}
 
 
+class LateOverwrite(Scene):
+    """Auto-schema takes the name. After its object was saved, a restart allows writes, and the object changes."""
+
+    is_saved = is_overwritten = False
+
+    def send(self, request, deadline):
+        if self.is_saved and not self.is_overwritten and (request.method, request.target) == ("GET", "/v1/schema"):
+            self.client.schema.update_class_shard("Article", "READY")
+            self.is_overwritten = self.put(THREE, 9)
+        self.is_saved |= "/batch/" in request.target and THREE.encode() in request.content
+        return super().send(request, deadline)
+
+
+def test_a_late_overwrite_in_a_class_that_took_the_name_is_kept():
+    scene = LateOverwrite("new alias")
+
+    scene.apply(after=once("DELETE /v1/schema/Article ", lambda: scene.put(THREE, 3)))
+
+    assert scene.is_overwritten
+    assert scene.objects() == CONVERTED | {THREE: ({"note": "new"}, [9.0])}
+
+
 def test_a_vector_that_changes_during_the_copy_is_kept():
     scene = Scene("new alias")
 
