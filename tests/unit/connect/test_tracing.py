@@ -23,12 +23,13 @@ ADDRESS = {"db.system.name": "weaviate", "server.address": "local"}
 
 
 @pytest.fixture
-def spans():
+def spans(monkeypatch):
     """Return the finished spans as (name, attributes, is an error)."""
-    if not isinstance(trace.get_tracer_provider(), TracerProvider):
-        provider = TracerProvider()
-        provider.add_span_processor(SimpleSpanProcessor(EXPORTER))
-        trace.set_tracer_provider(provider)
+    provider = TracerProvider()
+    provider.add_span_processor(SimpleSpanProcessor(EXPORTER))
+    # `set_tracer_provider` can't be undone, and would add a trace header to the requests of all later tests.
+    monkeypatch.setattr("weaviate.connect.tracing._TRACER", provider.get_tracer("weaviate", weaviate.__version__))
+    monkeypatch.setattr(trace, "_TRACER_PROVIDER", provider)
     EXPORTER.clear()
 
     def finished():
