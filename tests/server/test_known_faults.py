@@ -702,6 +702,7 @@ def test_like_with_only_a_searchable_index_matches_old_words_in_files(server, ve
         assert found == ([{"title": "land"}] if has_fault else [])
 
 
+@pytest.mark.filterwarnings("ignore:.* blank text")
 def test_an_empty_token_makes_a_compaction_drop_the_other_words(server):
     codes = prop("code", "text", tokenization="field")
     with weaviate.Client(server(NEWEST, {"PERSISTENCE_MAX_REUSE_WAL_SIZE": "0"}).url) as root:
