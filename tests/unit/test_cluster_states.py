@@ -386,6 +386,7 @@ def test_an_exact_delete_asks_a_quorum_for_its_matches_by_default(level, found):
     batch = node.client.batch.configure(consistency_level=level)
 
     assert batch.delete_objects("Note", OLD, exact=True, dry_run=True)["results"]["matches"] == found
+    assert set(re.findall(r"consistency_level=(\w+)", str(node.lines))) <= {level or "QUORUM"}
 
 
 def test_an_update_waits_for_a_replica_that_has_just_frozen():

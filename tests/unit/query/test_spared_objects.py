@@ -220,10 +220,13 @@ def test_a_filter_that_the_server_rejects_has_the_server_s_error():
             notes.delete(given)
 
 
-def test_an_iteration_finds_the_unindexed_objects_of_its_tenant():
-    notes = WrongIndexes((None, UNINDEXED))
+def test_an_iteration_finds_the_unindexed_objects_of_its_tenant(monkeypatch):
+    monkeypatch.setattr("weaviate._query.workarounds.null_filters.FEW", 1)
+    notes = WrongIndexes(*[(None, UNINDEXED)] * 3)
 
-    assert len(list(notes.client.data_object.iterate("Note", where=IS_NULL, tenant="a"))) == 1
+    found = notes.client.data_object.iterate("Note", where=IS_NULL, tenant="a", batch_size=1)
+
+    assert [note["properties"]["n"] for note in found] == [0, 1, 2]
 
 
 def test_a_stale_list_of_texts_is_spared():
