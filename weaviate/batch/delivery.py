@@ -413,7 +413,8 @@ class Delivery:
         """Return the halves of a chunk that took too long. They stay messages if possible, because JSON is larger."""
         if chunk.fallback.failure is _outcome_of(error) and (yield from self._do_messages_arrive()):
             chunk.fallback = Fallback()
-        if len(chunk.items) == 1:
+        # If lookups have found some of its items, the request did arrive. The rest goes out together, as in v3.
+        if len(chunk.items) == 1 or 0 < len(_in_flight(chunk.items)) < len(chunk.items):
             return [chunk]
         self._sizer.too_slow(chunk.size, seconds)
         return replace(chunk, whole=chunk.whole or chunk.items).halves()

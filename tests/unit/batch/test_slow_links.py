@@ -2,6 +2,7 @@
 
 import random
 from contextlib import suppress
+from uuid import UUID
 
 import pytest
 
@@ -93,6 +94,21 @@ def test_a_stalled_server_gets_no_more_requests_than_there_are_retries(clock, us
 
     assert link.uploads == [16, 8, 4, 2]
     assert [item.stored for item in batch.failed_objects] == [None] * 16
+
+
+@pytest.mark.parametrize(("stored", "uploads"), [(1, [8, 7]), (7, [8, 1])])
+def test_the_rest_of_a_request_that_is_partly_stored_goes_out_in_one_piece(clock, stored, uploads):
+    link = ThinLink(clock, 7, WeaviateTimeoutError)
+    batch = fixed_batch(link, 8)
+
+    for count in stored, 8:
+        link.uploads = []
+        for number in range(count):
+            batch.add_data_object({}, "Article", UUID(int=number))
+        batch.flush()
+
+    assert link.uploads == uploads
+    assert len(link.objects) == 8
 
 
 def test_requests_get_their_size_back_when_the_link_recovers(clock):
