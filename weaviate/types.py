@@ -6,6 +6,7 @@ import uuid as uuid_lib
 from collections.abc import Iterator, Mapping, Sequence
 from enum import Enum
 from functools import cached_property
+from types import GenericAlias
 from typing import TYPE_CHECKING, Any, ClassVar, Literal, Protocol, TypeAlias, TypeGuard, TypeVar, cast
 
 if TYPE_CHECKING:
@@ -51,10 +52,25 @@ class TypedClass:
 
 
 if TYPE_CHECKING:
+    from typing import Generic as Generic  # noqa: PLC0414
+
     Usable_contra = typing_extensions.TypeVar("Usable_contra", contravariant=True, default=TypedClass)
     """The typed classes that a resource takes without `tenant=`. See `classes/_typing/tenancy.pyi`."""
 else:
     Usable_contra = TypeVar("Usable_contra", contravariant=True)
+
+    class Generic:
+        """The base of classes that are generic only for type checkers.
+
+        With `typing.Generic` in its place, Python would refuse `class Repository(Generic[T], DataObject)`.
+        """
+
+        __slots__ = ()
+
+        def __class_getitem__(cls, arguments: object) -> object:
+            """Take any type arguments, unless a subclass has another base that handles them."""
+            inherited = getattr(super(), "__class_getitem__", None)
+            return inherited(arguments) if inherited else GenericAlias(cls, arguments)
 
 
 class PydanticModel(Protocol):

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any, Generic, Literal, cast, overload
+from typing import TYPE_CHECKING, Any, Literal, cast, overload
 
 from weaviate._core.arguments import check_minimum, check_type, class_name_of, get_valid_uuid
 from weaviate._server.objects import get_object, object_exists
@@ -33,7 +33,7 @@ from weaviate.data.objects import change_references, check_targets
 from weaviate.data.references.crud_references import _beacons, _source
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import check_required, plain_object, pop_references, row_names
-from weaviate.types import Usable_contra, is_list_or_tuple, is_mapping, resource
+from weaviate.types import Generic, Usable_contra, is_list_or_tuple, is_mapping, resource
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Sequence

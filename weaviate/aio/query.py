@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Generic, cast, overload
+from typing import TYPE_CHECKING, Any, cast, overload
 
 from weaviate._core.arguments import check_type
 from weaviate.aio.builder import AsyncGraphQL
@@ -15,7 +15,7 @@ from weaviate.gql.get import GetQuery
 from weaviate.gql.multi_get import MultiGetQuery
 from weaviate.gql.query import Needed_co, State_contra, Text_co
 from weaviate.gql.selection import Properties, property_nodes
-from weaviate.types import JsonObject, is_list_or_tuple
+from weaviate.types import Generic, JsonObject, is_list_or_tuple
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -6,7 +6,9 @@ because ty accepts any keyword for an open one. A closed type can't be extended,
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Generic, Literal, Required
+from typing import TYPE_CHECKING, Any, Literal, Required
+
+from weaviate.types import Generic
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any, Generic, Literal, cast, overload
+from typing import TYPE_CHECKING, Any, Literal, cast, overload
 
 from weaviate._core.arguments import check_minimum, check_type, class_name_of, get_valid_uuid
 from weaviate._server.objects import get_object, object_exists
@@ -30,7 +30,7 @@ from weaviate.data.expired_objects import ExpiringClass
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import check_required, plain_object, pop_references, row_names
-from weaviate.types import Usable_contra, is_mapping, resource
+from weaviate.types import Generic, Usable_contra, is_mapping, resource
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast, overload
+from typing import TYPE_CHECKING, Any, TypeVar, cast, overload
 
 from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import check_type
@@ -10,7 +10,7 @@ from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.execute import QueryText, default_settings, run_query
 from weaviate.gql.get import GetBuilder, GetQuery
 from weaviate.gql.multi_get import MultiGetBuilder
-from weaviate.types import is_list_or_tuple
+from weaviate.types import Generic, is_list_or_tuple
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

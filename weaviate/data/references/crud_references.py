@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Generic, overload
+from typing import TYPE_CHECKING, Any, overload
 
 from weaviate._core.arguments import beacon_of, class_name_of
 from weaviate.connect import operations
@@ -16,7 +16,7 @@ from weaviate.data.objects import (
     uuid_and_class,
 )
 from weaviate.data.replication import ConsistencyLevel, consistency_value
-from weaviate.types import Usable_contra, is_list_or_tuple
+from weaviate.types import Generic, Usable_contra, is_list_or_tuple
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
