@@ -38,13 +38,15 @@ class Clause:
 
     `typed` is what a query for a typed class takes beside names and dicts. `selecting` has the forms that add to the
     selection of a `--strict` class, which come before all others. `unchecked` is the variable for the queries that keep
-    the real signature.
+    the real signature. `joined` is a protocol that takes the place of these two in pyright. Where their results differ,
+    an `Any` for a fixed value would fit both, and the query would have no type.
     """
 
     forms: list[Form]
     typed: str = "Never"
     selecting: list[Form] = field(default_factory=list[Form])
     unchecked: str = "_Unchecked"
+    joined: str = ""
 
 
 def _reads(names: str = "", arguments: str = "", result: str = "Query") -> str:
@@ -268,7 +270,9 @@ CLAUSES = {
             _selecting_itself("SelectedGroups", "GroupedRow"),
         ),
         "with_additional": Clause(_additional(), "checks.AdditionalOf[A]", _selecting_values(), "_Plain"),
-        "with_generate": Clause(_generate(), "Filterable[A]", _selecting_itself("SelectedGenerates", "GeneratingRow")),
+        "with_generate": Clause(
+            _generate(), "Filterable[A]", _selecting_itself("SelectedGenerates", "GeneratingRow"), joined="Generates"
+        ),
         "with_rerank": Clause(
             _name(_reads("TakesText[_Name]", result="Reranks"), "property"),
             "Filterable[A]",

@@ -86,7 +86,9 @@ def _typed_overloads(method: Signature, clause: Clause, checker: Checker) -> Ite
         yield method.typed("_Self").on("_Self")  # jedi matches no protocol, and reads `Self` as the defining class
         return
     unchecked = _overloads(method, clause.selecting, clause.typed, checker)
-    if all(form.self_type for form in clause.forms):
+    if checker is Checker.PYRIGHT and clause.joined:
+        unchecked = [method.typed("_Self").on(f"checks.{clause.joined}[_Self, checks.Nothing, checks.Nothing]")]
+    elif all(form.self_type for form in clause.forms):
         unchecked.append(method.typed(clause.unchecked).on(clause.unchecked))
     for signature in unchecked:
         yield from _with_variables(signature, checker)

@@ -608,30 +608,17 @@ class TypedGetClauses(
     ) -> _Self: ...
     @overload
     def with_generate(
-        self: checks.SelectedGenerates[_Self], single_prompt: str | None = None, grouped_task: str | None = None,
-        grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
+        self: checks.Generates[_Self, checks.Nothing, checks.Nothing], single_prompt: str | None = None,
+        grouped_task: str | None = None, grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
         provider: ProviderName | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
     ) -> _Self: ...
     @overload
     def with_generate(
-        self: checks.SelectedGenerates[_Self], single_prompt: str | None = None, grouped_task: str | None = None,
-        grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
+        self: checks.Generates[_Self, checks.Nothing, checks.Nothing], single_prompt: str | None = None,
+        grouped_task: str | None = None, grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
         provider: ProviderName | OtherText | Computed | None = None, model: str | None = None,
         options: AnyDict | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
     ) -> _Self: ...
-    @overload
-    def with_generate(
-        self: _Unchecked, single_prompt: str | None = None, grouped_task: str | None = None,
-        grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
-        provider: ProviderName | OtherText | None = None, model: str | None = None, options: AnyDict | None = None,
-    ) -> _Unchecked: ...
-    @overload
-    def with_generate(
-        self: _Unchecked, single_prompt: str | None = None, grouped_task: str | None = None,
-        grouped_properties: Sequence[str | Filterable[A]] | None = None, *,
-        provider: ProviderName | OtherText | Computed | None = None, model: str | None = None,
-        options: AnyDict | None = None, _1: Computed = COMPUTED, _2: Computed = COMPUTED, _3: Computed = COMPUTED,
-    ) -> _Unchecked: ...
     @overload
     def with_generate(
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
