@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+import textwrap
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.classes.module import literal
@@ -17,6 +19,10 @@ _REST = f"*args: _Any_, {_OPTIONS}"
 _ANY_CALL = "*args: checker.AnyArgument, **options: checker.AnyArgument"
 _TYPED = "class_name: type[wv.Model]"
 _UNKNOWN = "class_name: checker.UnknownClassOrWrongProperties"
+_REPORTED = "class_name: checker.ByChecker[_Never_, _KnownName | checker.Rough]"
+_NO_CALL = "*, _: _Never_"
+_NOT_TY = 'checker.MYPY or checker.TYPE_CHECKING_WITH_PYREFLY or "ty" != "ty"'
+"""`by_checker.pyi` explains this condition. pyright reads both of its branches."""
 _BUILT = "checker.BuiltDict[_Computed_]"
 _BEFORE_CLASS = "additional_properties: _Any_ = ..., with_vector: _Any_ = ..."
 """The parameters of `get` and `get_by_id` between the uuid and the class."""
@@ -63,8 +69,7 @@ class Tables:
         for item in self._classes:
             names = f"checker.WrittenNames[{self._name(item, 'Property')}]"
             yield f"({_named(item)}, properties: {names} = ..., {_OPTIONS}) -> {self._query(item, f'{prefix}Get')}"
-        reported = "class_name: checker.ByChecker[_Never_, _KnownName | checker.Rough]"
-        yield f"({reported}, properties: _KnownSelection | None = None, {_OPTIONS}) -> {_unknown(plain)}"
+        yield f"({_REPORTED}, properties: _KnownSelection | None = None, {_OPTIONS}) -> {_unknown(plain)}"
         yield f"(class_name: _MultiTenantName, {_COMPUTED_SELECTION}) -> queries.{prefix}UncheckedGet[_State]"
         yield f"(class_name: str, {_COMPUTED_SELECTION}) -> {plain}"
         yield f"({_ANY_CALL}) -> {plain}"
@@ -190,9 +195,25 @@ def _unknown(plain: str) -> str:
 
 def _table(name: str, rows: Iterable[str], parameter: str = "", *, has_result: bool = True) -> str:
     # This row takes no call. Behind a decorator, mypy gives its result to all calls.
-    for_decorators = f"(*, _: _Never_) -> {'_Any_' if has_result else '_NoResult_'}"
+    for_decorators = f"({_NO_CALL}) -> {'_Any_' if has_result else '_NoResult_'}"
     rows = [for_decorators, *rows]
     signatures = (row if row.startswith("(self") else f"(self, {row.removeprefix('(')}" for row in rows)
-    methods = (f"    @_overload_\n    def __call__{signature}: ...\n" for signature in signatures)
+    methods = map(_listed_overload if has_result else _overload, signatures)
     bases = "checks.Method" + f", typing.Generic[{parameter}]" * bool(parameter)
     return f"class {name}({bases}):\n{''.join(methods)}"
+
+
+def _overload(signature: str, depth: int = 1) -> str:
+    return textwrap.indent(f"@_overload_\ndef __call__{signature}: ...\n", "    " * depth)
+
+
+def _listed_overload(signature: str) -> str:
+    """Return a row that ty lists in signature help. It sees no row or keyword that only serves other checkers."""
+    hidden = f"    if {_NOT_TY}:\n{_overload(signature, 2)}"
+    if any(part in signature for part in (_NO_CALL, _UNKNOWN, _REPORTED)):
+        return hidden
+    plain = re.sub(rf"(\*, )?({_guards('Computed')}|{_guards('Unlisted')}), ", "", signature)
+    if plain != signature:
+        plain = plain.replace("(self,", "(self: checker.AnyArgument,")  # so pyright drops it
+        return f"{hidden}    else:\n{_overload(plain, 2)}"
+    return _overload(signature)

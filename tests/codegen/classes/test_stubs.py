@@ -25,7 +25,7 @@ def stub_of(schema, folder):
     return folder.joinpath("made.pyi").read_text()
 
 
-@pytest.mark.parametrize(("classes", "limit"), [(1, 40_000), (20, 300_000)])
+@pytest.mark.parametrize(("classes", "limit"), [(1, 46_000), (20, 300_000)])
 def test_a_stub_is_small(classes, limit, tmp_path):
     properties = [{"name": name, "dataType": [type_]} for name, type_ in TYPES.items()]
     schema = {"classes": [{"class": f"Article{number}", "properties": properties} for number in range(classes)]}

@@ -10,6 +10,7 @@ from many import AsyncTypedClient, Thing0, Thing9Row, Thing17, Thing19, Thing19R
 
 from weaviate.batch import Batch
 from weaviate.classes import unchecked
+from weaviate.gql.aggregate import AggregateBuilder
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -107,6 +108,11 @@ def methods_in_a_decorator(client: TypedClient, uuid: str) -> str:
 def a_uuid_of_unknown_type(client: TypedClient, request: dict[str, Any]) -> None:
     found = client.data_object.get_by_id(request["id"], class_name="Thing0")
     print(found["properties"])  # mistake
+
+
+def computed_arguments_keep_their_result(client: TypedClient, name: str, names: list[str]) -> None:
+    assert_type(client.query.aggregate(unchecked(name)), AggregateBuilder)
+    client.query.get("Thing17", names).do()  # everywhere
 
 
 def one_name_by_keyword(client: TypedClient) -> None:
