@@ -6,7 +6,6 @@ pyrefly and jedi, and for both forms, unless it names some of them.
 
 import inspect
 import re
-from contextlib import nullcontext
 from dataclasses import KW_ONLY, dataclass
 from operator import attrgetter
 
@@ -145,6 +144,8 @@ def method_rows(method, arguments, keywords, words, file):
         DocumentedHelp(call, ROW_OF_A_STUB),
         Offers(call, keywords),
         OffersKeywordsOf(call, method, forms="one_file"),
+        OffersKeywordsOf(call, method, editors="ty", forms="stub"),
+        NoSignature(call, r"\b_\d?:|class_name: Never"),
         Definition(name, file, forms="one_file"),
     ]
 
@@ -278,19 +279,6 @@ TABLE = [
     *CLAUSES,
     *STRINGS_AND_DICTS,
 ]
-KNOWN_GAPS = {
-    ("ty", "stub"): [
-        "Help client.query.aggregate(|)",
-        "DocumentedHelp client.query.get(Article, |)",
-        "DocumentedHelp client.query.aggregate(|)",
-        "DocumentedHelp client.data_object.get_by_id('id', class_name=Article, |)",
-        "DocumentedHelp client.data_object.iterate(Article, |)",
-    ],
-    ("pyrefly", "stub"): ["Help client.query.aggregate(|)"],
-}
-"""The rows that fail. With a stub, a read is a union, so that its rows have types. ty documents a union only on hover.
-The first overload of `aggregate` returns `Never`. In another place, it would make ty and pyrefly refuse right programs.
-"""
 
 
 @pytest.mark.parametrize("form", FORMS)
@@ -302,7 +290,5 @@ def test_an_editor_shows_what_the_table_says(name, form, tmp_path, subtests):
 
     with opened(name, tmp_path, START, [row.place for row in rows]) as editor:
         for row in rows:
-            title = f"{type(row).__name__} {row.place}"
-            is_gap = title in KNOWN_GAPS.get((name, form), ())
-            with subtests.test(title), pytest.raises(AssertionError) if is_gap else nullcontext():
+            with subtests.test(f"{type(row).__name__} {row.place}"):
                 row.check(editor)

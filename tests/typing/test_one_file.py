@@ -23,6 +23,7 @@ START = """\
 from datetime import datetime
 from typing import assert_type
 from pydantic import BaseModel
+from weaviate import Client
 from weaviate.classes import TypedGet
 from {}_library import Article, ArticleDetails, ArticleProperty, ArticleSort, ArticleWhere, AsyncTypedClient, Author, Journal, TypedClient
 class Hit(BaseModel):
@@ -41,6 +42,9 @@ COMPUTED = {
     "provider": 'print(query.with_generate("Sum up", provider=name).do()[0].additional.generate)',
     "additional fields": "query.with_additional(name).with_additional([name, Article.additional.id]).with_additional({name: [name]})",
     "annotated queries": "assert_type(client.query.multi_get((other, other)).do()[0], list[Author])",
+    "list of annotated queries": "assert_type(client.query.multi_get([other, other]).do(), list[list[Author]])",
+    "unpacked settings": 'print(query.with_generate("Sum up", **search.model_dump()).do()[0].additional.generate)',
+    "unpacked settings, plain client": 'print(Client().query.get(Article).with_generate("Sum up", **search.model_dump()).do())',
     "backend": 'client.backup.create("nightly", name)',
 }
 NEED_A_STUB = {

@@ -152,10 +152,8 @@ def errors(checker: str, tmp_path_factory: pytest.TempPathFactory) -> dict[Case,
 
 
 @pytest.mark.parametrize("module", MODULES)
-def test_a_forgotten_tenant_is_reported(errors: dict[Case, str], module: str, checker: str) -> None:
-    unchecked = COMBINED + UPDATES
-    if module == "one_file":
-        unchecked = COMBINED if checker in {"ty", "pyrefly"} else []
+def test_a_forgotten_tenant_is_reported(errors: dict[Case, str], module: str) -> None:
+    unchecked = [] if module == "one_file" else COMBINED + UPDATES
 
     missed = [case.code for case in cases(module) if case.group == "forgotten" and case not in errors]
 

@@ -34,7 +34,7 @@ if TYPE_CHECKING:
         SelectsWithoutTenants,
         Tag,
     )
-    from weaviate.classes.queries import HasRows, Selection
+    from weaviate.classes.queries import HasRows, ListOf, Selection
     from weaviate.classes.record import A, V, WithVectorNames
     from weaviate.connect.connection import AsyncConnection
     from weaviate.gql.builder import AnyName
@@ -125,6 +125,8 @@ class AsyncQuery(Generic[Text_co, State_contra, Needed_co]):
         self, get_builder: list[AsyncTypedGet[Any, Any, First, AnyName, Needed_co]]
     ) -> AsyncTypedMultiGet[list[list[First]]]: ...
     @overload
+    def multi_get(self, get_builder: ListOf[HasRows[First, Needed_co]]) -> AsyncTypedMultiGet[list[list[First]]]: ...
+    @overload
     def multi_get(
         self, get_builder: tuple[HasRows[First, Needed_co], HasRows[Second, Needed_co]]
     ) -> AsyncTypedMultiGet[tuple[list[First], list[Second]]]: ...
@@ -134,7 +136,7 @@ class AsyncQuery(Generic[Text_co, State_contra, Needed_co]):
     ) -> AsyncTypedMultiGet[tuple[list[First], list[Second], list[Third]]]: ...
     @overload
     def multi_get(
-        self, get_builder: tuple[AsyncTypedGet[Any, Any, Any, AnyName, Needed_co], ...]
+        self, get_builder: tuple[HasRows[Any, Needed_co], ...]
     ) -> AsyncTypedMultiGet[tuple[list[Any], ...]]: ...
     @overload
     def multi_get(

@@ -23,6 +23,7 @@ from weaviate.classes.record import A
 from weaviate.gql.builder import Answer, VectorName
 
 if TYPE_CHECKING:
+    from weaviate.classes._typing.by_checker import CombinedState
     from weaviate.classes.queries import Ready, ReadyQuery
 
 
@@ -40,7 +41,7 @@ class AsyncTypedGet(
     if TYPE_CHECKING:
 
         def __checks__(self) -> Checks_co: ...
-        def __tenancy__(self) -> Tenancy_co: ...
+        def __tenancy__(self) -> CombinedState[Tenancy_co]: ...
 
     @overload  # type: ignore[override]
     def with_tenant(self: ReadyQuery, tenant: str) -> ReadyQuery: ...

@@ -37,6 +37,7 @@ if TYPE_CHECKING:
     from graphql import SelectionNode
 
     from weaviate.classes._typing import checks, queries
+    from weaviate.classes._typing.by_checker import CombinedState
     from weaviate.classes._typing.generated import clauses
     from weaviate.classes.expressions import Comparable, ListExpression, Sized
     from weaviate.classes.implied_uuids import Place
@@ -50,6 +51,7 @@ if TYPE_CHECKING:
     from weaviate.types import UUID, AnyDict, ConsistencyLevel, JsonObject, Vector
 
 T = TypeVar("T")
+T_co = TypeVar("T_co", covariant=True)
 SelfQuery = TypeVar("SelfQuery", bound="TypedClassQuery[Any, Any, Any]")
 SelfGet = TypeVar("SelfGet", bound="TypedGetQuery[Any, Any, Any, Any]")
 SelfAggregate = TypeVar("SelfAggregate", bound="TypedAggregateQuery[Any, Any]")
@@ -336,7 +338,7 @@ class TypedGet(
     if TYPE_CHECKING:
 
         def __checks__(self) -> Checks_co: ...
-        def __tenancy__(self) -> Tenancy_co: ...
+        def __tenancy__(self) -> CombinedState[Tenancy_co]: ...
 
     # `self: Self` gives both overloads the same `self`. Without it, mypy 2.5 finds them ambiguous for a type variable
     # with `Any` in its bound, and returns `Any`.
@@ -372,6 +374,17 @@ class HasRows(Protocol[T, Tenancy_co]):
     def rows(self, answer: JsonObject) -> list[T]:
         """Return the results in the server's response."""
         ...
+
+
+class ListOf(Protocol[T_co]):
+    """A list that is only read, so its items may be of a subtype."""
+
+    def pop(self) -> T_co:
+        """Tell type checkers the type of the items."""
+        ...
+
+    def reverse(self) -> None:
+        """Tell a list from a set."""
 
 
 class TypedMultiGetQuery(MultiGetQuery[Answer]):

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
         SelectsWithoutTenants,
         Tag,
     )
-    from weaviate.classes.queries import HasRows, Selection, TypedAggregate, TypedGet, TypedMultiGet
+    from weaviate.classes.queries import HasRows, ListOf, Selection, TypedAggregate, TypedGet, TypedMultiGet
     from weaviate.classes.record import A, V, WithVectorNames
     from weaviate.connect.connection import Connection
     from weaviate.gql.builder import AnyName
@@ -120,6 +120,8 @@ class Query(Generic[Text_co, State_contra, Needed_co]):
         self, get_builder: list[TypedGet[Any, Any, First, AnyName, Needed_co]]
     ) -> TypedMultiGet[list[list[First]]]: ...
     @overload
+    def multi_get(self, get_builder: ListOf[HasRows[First, Needed_co]]) -> TypedMultiGet[list[list[First]]]: ...
+    @overload
     def multi_get(
         self, get_builder: tuple[HasRows[First, Needed_co], HasRows[Second, Needed_co]]
     ) -> TypedMultiGet[tuple[list[First], list[Second]]]: ...
@@ -128,9 +130,7 @@ class Query(Generic[Text_co, State_contra, Needed_co]):
         self, get_builder: tuple[HasRows[First, Needed_co], HasRows[Second, Needed_co], HasRows[Third, Needed_co]]
     ) -> TypedMultiGet[tuple[list[First], list[Second], list[Third]]]: ...
     @overload
-    def multi_get(
-        self, get_builder: tuple[TypedGet[Any, Any, Any, AnyName, Needed_co], ...]
-    ) -> TypedMultiGet[tuple[list[Any], ...]]: ...
+    def multi_get(self, get_builder: tuple[HasRows[Any, Needed_co], ...]) -> TypedMultiGet[tuple[list[Any], ...]]: ...
     @overload
     def multi_get(
         self, get_builder: list[TypedGet[Any, Any, Any, AnyName, Needed_co]]

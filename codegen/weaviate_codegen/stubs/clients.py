@@ -25,7 +25,7 @@ def client_classes(sources: Sources) -> Iterator[str]:
         ]
         yield f"\nclass {prefix}TypedClient({plain}):"
         yield f'    """`weaviate.{prefix}Client`, on which type checkers report a forgotten tenant."""\n'
-        yield from _resources(sources, prefix, "NeedsNoTenant", "queries.TenantMissing, Combinable")
+        yield from _resources(sources, prefix, "NeedsNoTenant", "queries.TenantMissing, queries.Ready")
         yield from overloads(forms, Checker.OTHERS)
         yield f"\nclass {prefix}TenantClient({typed}):"
         yield '    """The result of `client.with_options(tenant=...)`, for annotations."""\n'

@@ -78,6 +78,8 @@ class Methods:
             written = self._definition(definitions[-1], *_DEFINITIONS[key])
         else:
             written = self._with_strict_names(definitions) if key != "Schema.exists" else []
+        if self._checker is Checker.OTHERS:
+            written = [each.replaced("NoResult", "ResultForThatClass") for each in written]
         return [replace(each, docstring=definitions[-1].docstring) for each in written]
 
     # The methods that have no table

@@ -76,12 +76,20 @@ VARIABLES = [
     *(f'{name} = TypeVar("{name}")' for name in _INVARIANT),
     *(f'{name} = TypeVar("{name}", covariant=True)' for name in _COVARIANT),
 ]
+_NAMED_NEVER = """\
+TYPE_CHECKING_WITH_PYREFLY = False
+if TYPE_CHECKING_WITH_PYREFLY:
+    ResultForThatClass = TypeVar("ResultForThatClass", default=Never)
+else:
+    ResultForThatClass = TypeAliasType("ResultForThatClass", Never)"""
+"""`NoResult`, with a name for editors. pyrefly shows no alias, and ty does not solve a variable behind a decorator."""
 
 
 def resource_classes(sources: Sources, checker: Checker) -> Iterator[str]:
     """Yield the lines of the resources and the client, blocking and for asyncio."""
     if checker is Checker.OTHERS:
         yield "TYPE_CHECKING = False  # ty and pyrefly take this name for True. jedi sees the real methods."
+        yield _NAMED_NEVER
     for name in RESOURCES:
         yield from _ResourceWriter(name, sources, checker).lines()
     for prefix in _PREFIXES:
@@ -114,9 +122,10 @@ class _Callable:
         yield f"\nclass {self.name}(Method{f', Generic{self.parameters}' if self.parameters else ''}):"
         own = (each.on(re.sub(r"^\w+", self.name, each.self_type)) for each in self.signatures)
         calls = [replace(each, name="__call__", docstring="") for each in own]
-        if self.checker is Checker.OTHERS:  # for signature help. Without one, a hover shows the union's text
-            calls[0] = replace(calls[0], docstring=f"{self.signatures[-1].call}\n\n{self.signatures[-1].summary}")
         yield from overloads(calls, self.checker)
+        if self.checker is Checker.OTHERS:  # editors show the docstring of an implementation for all overloads
+            yield "    def __call__(self, *args, **options):"
+            yield quoted(f"{self.signatures[-1].call}\n\n{self.signatures[-1].summary}", indent=8)
 
 
 class _ResourceWriter:

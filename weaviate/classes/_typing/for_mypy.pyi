@@ -15,7 +15,6 @@ from typing_extensions import TypeAliasType
 from weaviate_graphql.arguments import AdditionalText, AdditionalTypo, Sort
 
 from weaviate.classes._typing.checks import Unchecked, Widens
-from weaviate.classes._typing.queries import Ready
 from weaviate.classes.strict import Added, Of, Tagged
 from weaviate.gql.get import LinkTo
 
@@ -105,7 +104,7 @@ Additions: TypeAlias = (
 
 class HasOwner(Protocol[_T_co]): ...
 
-Combinable: TypeAlias = Ready
+CombinedState = TypeAliasType("CombinedState", _T, type_params=(_T,))
 
 # Error messages. If no overload fits, mypy names the wrong argument only of the first one that fits roughly.
 

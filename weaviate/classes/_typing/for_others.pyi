@@ -74,7 +74,8 @@ Additions: TypeAlias = (
 
 class HasOwner(Protocol[_T_co]): ...
 
-Combinable: TypeAlias = Any  # with `Ready`, the results for a `TypedGet[Article]` would be unknown
+# The state of a `TypedGet[Article]` is `Any`, which would make the overloads of `multi_get` ambiguous.
+CombinedState = TypeAliasType("CombinedState", Never, type_params=(_T,))
 
 # Error messages
 

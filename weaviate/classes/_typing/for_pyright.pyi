@@ -22,7 +22,6 @@ from typing_extensions import TypeAliasType, TypeVar
 from weaviate_graphql.arguments import AdditionalTypo, Operands, Values
 
 from weaviate.classes._typing.checks import Method, Unchecked, Widens
-from weaviate.classes._typing.queries import Ready
 from weaviate.classes._typing.tenancy import MultiTenant
 from weaviate.classes.strict import Added, Of, Tagged
 from weaviate.data.replication import ConsistencyLevel
@@ -191,7 +190,7 @@ Additions: TypeAlias = (
     | Added[_Tag, Widens[_Row, Of[_Tag], _Result]]
 )
 
-Combinable: TypeAlias = Ready
+CombinedState = TypeAliasType("CombinedState", _T, type_params=(_T,))
 
 # Error messages
 

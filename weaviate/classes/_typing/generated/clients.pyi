@@ -12,7 +12,6 @@ from weaviate.aio.query import AsyncQuery
 from weaviate.async_client import AsyncClient, AsyncRestT_co
 from weaviate.batch.crud_batch import Batch
 from weaviate.classes._typing import queries
-from weaviate.classes._typing.by_checker import Combinable
 from weaviate.classes._typing.tenancy import NeedsNoTenant
 from weaviate.client import Client, RestT_co
 from weaviate.config import Retry
@@ -28,7 +27,7 @@ class TypedClient(Client[RestT_co]):
     """Import, update and delete many objects and references."""
     data_object: DataObject[NeedsNoTenant]
     """Create, read, update and delete single objects."""
-    query: Query[Never, queries.TenantMissing, Combinable]
+    query: Query[Never, queries.TenantMissing, queries.Ready]
     """Search, filter and aggregate objects."""
     @overload
     def with_options(
@@ -74,7 +73,7 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
     """Import, update and delete many objects and references."""
     data_object: AsyncDataObject[NeedsNoTenant]
     """Create, read, update and delete single objects."""
-    query: AsyncQuery[Never, queries.TenantMissing, Combinable]
+    query: AsyncQuery[Never, queries.TenantMissing, queries.Ready]
     """Search, filter and aggregate objects."""
     @overload
     def with_options(

@@ -7,7 +7,7 @@
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mapping, Sequence
 from os import PathLike
 from typing import Any, Generic, Literal, Never, Self, Unpack, overload
-from typing_extensions import TypeVar
+from typing_extensions import TypeAliasType, TypeVar
 from weaviate.aio.backup import AsyncBackup
 from weaviate.aio.batch import AsyncBatch
 from weaviate.aio.cluster import AsyncCluster
@@ -21,7 +21,7 @@ from weaviate.batch.crud_batch import Batch
 from weaviate.batch.results import UpdateResult
 from weaviate.classes._typing import dicts, queries, selections
 from weaviate.classes._typing.checks import Method
-from weaviate.classes._typing.for_others import NoResult, Table
+from weaviate.classes._typing.for_others import Table
 from weaviate.classes._typing.selections import ItemList, Owner, Result, SelectsStored, StoredWithoutTenants, Tag
 from weaviate.classes._typing.tenancy import MultiTenant, NeedsNoTenant, Untenanted
 from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
@@ -69,6 +69,11 @@ _Selections = TypeVar("_Selections", covariant=True)
 _Updates = TypeVar("_Updates", covariant=True)
 _Writes = TypeVar("_Writes", covariant=True)
 TYPE_CHECKING = False  # ty and pyrefly take this name for True. jedi sees the real methods.
+TYPE_CHECKING_WITH_PYREFLY = False
+if TYPE_CHECKING_WITH_PYREFLY:
+    ResultForThatClass = TypeVar("ResultForThatClass", default=Never)
+else:
+    ResultForThatClass = TypeAliasType("ResultForThatClass", Never)
 
 class CheckedBackup(Backup, Generic[_KnownName]):
     ...
@@ -287,11 +292,7 @@ class data_object_get_by_id(Method, Generic[_Usable]):
     def __call__(
         self: data_object_get_by_id[NeedsNoTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
         with_vector: bool = False, *, class_name: type[A], **options: Unpack[call_options.TenantReadOptions],
-    ) -> A | None:
-        """`get_by_id(uuid, additional_properties=None, with_vector=False, class_name=None, node_name=None,
-        consistency_level=None, tenant=None)`
-
-        Return the object with this uuid, or None if it does not exist."""
+    ) -> A | None: ...
     @overload
     def __call__(
         self: data_object_get_by_id[MultiTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
@@ -307,7 +308,12 @@ class data_object_get_by_id(Method, Generic[_Usable]):
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> NoResult: ...
+    ) -> ResultForThatClass: ...
+    def __call__(self, *args, **options):
+        """`get_by_id(uuid, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+        consistency_level=None, tenant=None)`
+
+        Return the object with this uuid, or None if it does not exist."""
 
 class async_data_object_get_by_id(Method, Generic[_Usable]):
     @overload
@@ -315,11 +321,7 @@ class async_data_object_get_by_id(Method, Generic[_Usable]):
         self: async_data_object_get_by_id[NeedsNoTenant], uuid: UUID,
         additional_properties: Sequence[str] | None = None, with_vector: bool = False, *, class_name: type[A],
         **options: Unpack[call_options.TenantReadOptions],
-    ) -> A | None:
-        """`get_by_id(uuid, additional_properties=None, with_vector=False, class_name=None, node_name=None,
-        consistency_level=None, tenant=None)`
-
-        Return the object with this uuid, or None if it does not exist."""
+    ) -> A | None: ...
     @overload
     async def __call__(
         self: async_data_object_get_by_id[MultiTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
@@ -336,18 +338,19 @@ class async_data_object_get_by_id(Method, Generic[_Usable]):
         self, uuid: UUID, additional_properties: Sequence[str] | None = None, with_vector: bool = False,
         class_name: str | None = None, node_name: str | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, tenant: str | None = None,
-    ) -> NoResult: ...
+    ) -> ResultForThatClass: ...
+    def __call__(self, *args, **options):
+        """`get_by_id(uuid, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+        consistency_level=None, tenant=None)`
+
+        Return the object with this uuid, or None if it does not exist."""
 
 class data_object_get(Method, Generic[_Usable]):
     @overload
     def __call__(
         self: data_object_get[NeedsNoTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
         with_vector: bool = False, *, class_name: type[A], **options: Unpack[call_options.TenantReadOptions],
-    ) -> A | None:
-        """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
-        consistency_level=None, limit=None, after=None, offset=None, sort=None, tenant=None)`
-
-        Return the object with this uuid."""
+    ) -> A | None: ...
     @overload
     def __call__(
         self: data_object_get[NeedsNoTenant], uuid: None = None, additional_properties: Sequence[str] | None = None,
@@ -379,18 +382,19 @@ class data_object_get(Method, Generic[_Usable]):
         class_name: str | None = None, node_name: str | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> NoResult: ...
+    ) -> ResultForThatClass: ...
+    def __call__(self, *args, **options):
+        """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+        consistency_level=None, limit=None, after=None, offset=None, sort=None, tenant=None)`
+
+        Return the object with this uuid."""
 
 class async_data_object_get(Method, Generic[_Usable]):
     @overload
     async def __call__(
         self: async_data_object_get[NeedsNoTenant], uuid: UUID, additional_properties: Sequence[str] | None = None,
         with_vector: bool = False, *, class_name: type[A], **options: Unpack[call_options.TenantReadOptions],
-    ) -> A | None:
-        """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
-        consistency_level=None, limit=None, after=None, offset=None, sort=None, tenant=None)`
-
-        Return the object with this uuid."""
+    ) -> A | None: ...
     @overload
     async def __call__(
         self: async_data_object_get[NeedsNoTenant], uuid: None = None,
@@ -424,18 +428,19 @@ class async_data_object_get(Method, Generic[_Usable]):
         class_name: str | None = None, node_name: str | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None, limit: int | None = None,
         after: UUID | None = None, offset: int | None = None, sort: AnyDict | None = None, tenant: str | None = None,
-    ) -> NoResult: ...
+    ) -> ResultForThatClass: ...
+    def __call__(self, *args, **options):
+        """`get(uuid=None, additional_properties=None, with_vector=False, class_name=None, node_name=None,
+        consistency_level=None, limit=None, after=None, offset=None, sort=None, tenant=None)`
+
+        Return the object with this uuid."""
 
 class data_object_iterate(Method, Generic[_Usable]):
     @overload
     def __call__(
         self: data_object_iterate[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
         properties: ItemList[Owner, Tag], **options: Unpack[FilteredPages[A]],
-    ) -> Iterator[Result]:
-        """`iterate(class_name, *, where=None, exact=False, properties=None, tenant=None, include=None,
-        batch_size="auto", after=None, consistency_level=None)`
-
-        Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    ) -> Iterator[Result]: ...
     @overload
     def __call__(
         self: data_object_iterate[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
@@ -501,18 +506,19 @@ class data_object_iterate(Method, Generic[_Usable]):
         exact: bool = False, properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> NoResult: ...
+    ) -> ResultForThatClass: ...
+    def __call__(self, *args, **options):
+        """`iterate(class_name, *, where=None, exact=False, properties=None, tenant=None, include=None,
+        batch_size="auto", after=None, consistency_level=None)`
+
+        Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
 
 class async_data_object_iterate(Method, Generic[_Usable]):
     @overload
     def __call__(
         self: async_data_object_iterate[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
         properties: ItemList[Owner, Tag], **options: Unpack[FilteredPages[A]],
-    ) -> AsyncIterator[Result]:
-        """`iterate(class_name, *, where=None, exact=False, properties=None, tenant=None, include=None,
-        batch_size="auto", after=None, consistency_level=None)`
-
-        Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
+    ) -> AsyncIterator[Result]: ...
     @overload
     def __call__(
         self: async_data_object_iterate[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
@@ -578,18 +584,19 @@ class async_data_object_iterate(Method, Generic[_Usable]):
         exact: bool = False, properties: Sequence[str | Selectable[Any]] | None = None, tenant: str | None = None,
         include: Sequence[str] | None = None, batch_size: int | Literal['auto'] = "auto", after: UUID | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> NoResult: ...
+    ) -> ResultForThatClass: ...
+    def __call__(self, *args, **options):
+        """`iterate(class_name, *, where=None, exact=False, properties=None, tenant=None, include=None,
+        batch_size="auto", after=None, consistency_level=None)`
+
+        Iterate over all objects of a class, or all that match a filter, in the order of their uuids."""
 
 class data_object_export(Method, Generic[_Usable]):
     @overload
     def __call__(
         self: data_object_export[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
         properties: ItemList[Owner, Tag], **options: Unpack[FilteredBatches[A]],
-    ) -> Export[Result]:
-        """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
-        batch_size=1000, resume=None, progress=None, consistency_level=None)`
-
-        Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    ) -> Export[Result]: ...
     @overload
     def __call__(
         self: data_object_export[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
@@ -657,18 +664,19 @@ class data_object_export(Method, Generic[_Usable]):
         vectors: bool | Sequence[str] = False, tenant: str | None = None, parallel: int = 4, batch_size: int = 1000,
         resume: str | None = None, progress: bool | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> NoResult: ...
+    ) -> ResultForThatClass: ...
+    def __call__(self, *args, **options):
+        """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
+        batch_size=1000, resume=None, progress=None, consistency_level=None)`
+
+        Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
 
 class async_data_object_export(Method, Generic[_Usable]):
     @overload
     def __call__(
         self: async_data_object_export[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
         properties: ItemList[Owner, Tag], **options: Unpack[FilteredBatches[A]],
-    ) -> AsyncExport[Result]:
-        """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
-        batch_size=1000, resume=None, progress=None, consistency_level=None)`
-
-        Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
+    ) -> AsyncExport[Result]: ...
     @overload
     def __call__(
         self: async_data_object_export[NeedsNoTenant], class_name: StoredWithoutTenants[A, V, Owner, Tag, Result], *,
@@ -736,7 +744,12 @@ class async_data_object_export(Method, Generic[_Usable]):
         vectors: bool | Sequence[str] = False, tenant: str | None = None, parallel: int = 4, batch_size: int = 1000,
         resume: str | None = None, progress: bool | None = None,
         consistency_level: ConsistencyLevel | LevelName | str | None = None,
-    ) -> NoResult: ...
+    ) -> ResultForThatClass: ...
+    def __call__(self, *args, **options):
+        """`export(class_name, *, where=None, exact=False, properties=None, vectors=False, tenant=None, parallel=4,
+        batch_size=1000, resume=None, progress=None, consistency_level=None)`
+
+        Read all objects of a class, or the objects that match a filter, as dicts, Arrow tables or dataframes."""
 
 class CheckedDataObject(
     DataObject[_Usable],
@@ -1262,12 +1275,9 @@ class query_get(Method, Generic[_State]):
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
         properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
-        """`get(class_name, properties=None)`
-
-        Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> selections.SelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
     @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult: ...
+    def __call__(self, class_name: str, properties: Properties | None = None) -> ResultForThatClass: ...
     @overload
     def __call__(
         self, class_name: selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result],
@@ -1297,6 +1307,10 @@ class query_get(Method, Generic[_State]):
     ) -> TypedGet[A, _Vector, A, Never, _State, _Checks]: ...
     @overload
     def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A]: ...
+    def __call__(self, *args, **options):
+        """`get(class_name, properties=None)`
+
+        Create a query that returns the objects of a class, with the selected `properties`."""
 
 class async_query_get(Method, Generic[_State]):
     @overload
@@ -1306,12 +1320,9 @@ class async_query_get(Method, Generic[_State]):
             A, _Vector, _Checks, selections.Owner, selections.Tag, selections.Result,
         ],
         properties: selections.Items[selections.Owner, selections.Tag],
-    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]:
-        """`get(class_name, properties=None)`
-
-        Create a query that returns the objects of a class, with the selected `properties`."""
+    ) -> selections.AsyncSelectedGet[A, _Vector, selections.Result, Never, queries.Ready, _Checks]: ...
     @overload
-    def __call__(self, class_name: str, properties: Properties | None = None) -> NoResult: ...
+    def __call__(self, class_name: str, properties: Properties | None = None) -> ResultForThatClass: ...
     @overload
     def __call__(
         self, class_name: selections.HasDefaultWithoutTenants[A, _Vector, _Checks, selections.Result],
@@ -1341,13 +1352,14 @@ class async_query_get(Method, Generic[_State]):
     ) -> AsyncTypedGet[A, _Vector, A, Never, _State, _Checks]: ...
     @overload
     def __call__(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A]: ...
+    def __call__(self, *args, **options):
+        """`get(class_name, properties=None)`
+
+        Create a query that returns the objects of a class, with the selected `properties`."""
 
 class query_aggregate(Method, Generic[_State]):
     @overload
-    def __call__(self, class_name: str) -> NoResult:
-        """`aggregate(class_name)`
-
-        Create a query for metrics of a class: counts, means, most frequent values."""
+    def __call__(self, class_name: str) -> ResultForThatClass: ...
     @overload
     def __call__(
         self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
@@ -1358,13 +1370,14 @@ class query_aggregate(Method, Generic[_State]):
     ) -> TypedAggregate[A, _Vector, _State, _Checks]: ...
     @overload
     def __call__(self, class_name: type[A]) -> TypedAggregate[A]: ...
-
-class async_query_aggregate(Method, Generic[_State]):
-    @overload
-    def __call__(self, class_name: str) -> NoResult:
+    def __call__(self, *args, **options):
         """`aggregate(class_name)`
 
         Create a query for metrics of a class: counts, means, most frequent values."""
+
+class async_query_aggregate(Method, Generic[_State]):
+    @overload
+    def __call__(self, class_name: str) -> ResultForThatClass: ...
     @overload
     def __call__(
         self, class_name: queries.CheckedClassWithoutTenants[A, _Vector, _Checks],
@@ -1375,6 +1388,10 @@ class async_query_aggregate(Method, Generic[_State]):
     ) -> AsyncTypedAggregate[A, _Vector, _State, _Checks]: ...
     @overload
     def __call__(self, class_name: type[A]) -> AsyncTypedAggregate[A]: ...
+    def __call__(self, *args, **options):
+        """`aggregate(class_name)`
+
+        Create a query for metrics of a class: counts, means, most frequent values."""
 
 class CheckedQuery(Query, Generic[_State, _Gets, _Aggregates, _Selections]):
     get: query_get[_State] | Table[_Gets]
