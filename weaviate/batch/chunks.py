@@ -1,4 +1,4 @@
-"""What a delivery works on: the items of one request, the ways to split them, and their results."""
+"""The items of one batch request, the ways to split them, and their results."""
 
 from __future__ import annotations
 
