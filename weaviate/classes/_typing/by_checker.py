@@ -1,0 +1,1 @@
+"""`by_checker.pyi` has the types. import-linter sees only `.py` files, so it needs this one."""
