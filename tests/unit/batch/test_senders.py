@@ -337,3 +337,20 @@ def test_a_token_that_expires_in_the_queue_is_renewed_for_its_own_user(server):
     acting_as("ben", client.batch.flush)
 
     assert server.writes == [("ann-2", ["ann_1"])]
+
+
+def test_a_call_after_a_batch_does_not_get_the_key_of_its_items():
+    server, keys = Recorder(), []
+
+    def handle(request):
+        keys.append(request.headers["authorization"])
+        return server(request)
+
+    client = connect(weaviate.Client, handle)
+    add(client, "ann_1")
+    acting_as("ann", client.batch.flush)
+    keys.clear()
+
+    acting_as("ben", client.get_meta)
+
+    assert keys == ["Bearer ben"]

@@ -184,6 +184,16 @@ def test_an_exact_write_compares_whole_texts(notes, write, given, meant):
 
 
 @each_write
+def test_an_exact_write_compares_whole_texts_if_the_client_checks_a_wide_range_itself(write, monkeypatch):
+    monkeypatch.setattr("weaviate.data.object_reader._UUIDS_PER_PAGE", 2)
+    monkeypatch.setattr("weaviate.data.range_scan._OBJECT_COST", 0)
+    monkeypatch.setattr("weaviate.data.range_scan._REQUEST_COST", 0)
+    notes = Notes(["sea", "deep sea"] * 3)
+
+    assert write(notes, all_of(SEA, LATER), exact=True) == [2, 4]
+
+
+@each_write
 def test_another_write_warns_of_other_texts_before_it_changes_them(notes, write):
     with pytest.raises(UserWarning, match="exact=True"):
         write(notes, SEA)

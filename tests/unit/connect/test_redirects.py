@@ -19,6 +19,7 @@ from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectio
         (308, "other", "/v1/other"),
         (301, "/v1/other", None),
         (302, "/v1/other", None),
+        (303, "/v1/other", None),  # the write has been carried out, and would be repeated
         (200, "/v1/other", None),
         (307, "", None),
         (307, "http://elsewhere:8080/v1/other", None),
