@@ -27,6 +27,7 @@ from weaviate._core.definitions import (
     with_vectors,
 )
 from weaviate._core.marks import with_marks
+from weaviate._core.server_faults import FIRST_INDEX
 from weaviate.migration.migration_plan import SchemaChange
 from weaviate.migration.renames import (
     may_move,
@@ -302,10 +303,10 @@ class _ClassComparer:
         That is the case if the property already has an index. A first index is only safe if the class settings don't
         require a null-state index or a length index for the property.
         """
-        if _has_index(old):
+        if _has_index(old) or (_has_index(new) and not FIRST_INDEX.is_in(self._version)):
             return True
         # The server does not create the null-state and length indexes along with a property's first index, and later
-        # writes fail. A copy avoids that. See `server_faults.FIRST_INDEX`.
+        # writes fail. A copy avoids that.
         # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_init_properties.go#L103-L105
         settings = section(self._stored, "invertedIndexConfig")
         needs_length = settings.get("indexPropertyLength") and old["dataType"][0] not in _WITHOUT_LENGTH
