@@ -119,3 +119,6 @@ else:
     def __getattr__(name: str) -> typing.Any:
         """Return a client, or a type with which pydantic validates a property's name, a sort or a filter."""
         return wv.client_name(globals(), name, has_stub=False)
+
+    def __dir__() -> list[str]:
+        return sorted({*globals(), *__all__})

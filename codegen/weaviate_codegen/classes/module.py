@@ -40,6 +40,10 @@ def __getattr__(name: str) -> typing.Any:
     return wv.client_name(globals(), name{api})
 
 
+def __dir__() -> list[str]:
+    return sorted({{*globals(), *__all__}})
+
+
 __all__ += list(wv.client_names(globals()))  # pyright: ignore[reportUnsupportedDunderAll]
 '''
 _STRICT_NAMES = '''\
@@ -50,6 +54,9 @@ else:
     def __getattr__(name: str) -> typing.Any:
         """Return a client, or a type with which pydantic validates a property's name, a sort or a filter."""
         return wv.client_name(globals(), name, has_stub=False)
+
+    def __dir__() -> list[str]:
+        return sorted({{*globals(), *__all__}})
 '''
 
 

@@ -79,14 +79,14 @@ def test_check_accepts_the_names_of_released_versions(generate):
     assert generate(ODD, "--check") == 0
 
 
-def test_the_client_adds_one_function_and_its_names_to_the_module(generate):
+def test_the_client_adds_two_functions_and_its_names_to_the_module(generate):
     generate(ODD)
     plain = Path("made.py").read_text()
 
     generate(ODD, "--client")
 
-    function, names = ast.parse(Path("made.py").read_text().removeprefix(plain)).body
-    assert (function.name, names.target.id) == ("__getattr__", "__all__")
+    getter, lister, names = ast.parse(Path("made.py").read_text().removeprefix(plain)).body
+    assert (getter.name, lister.name, names.target.id) == ("__getattr__", "__dir__", "__all__")
     assert (load().TypedClient, load().AsyncTypedClient) == (weaviate.Client, weaviate.AsyncClient)
 
 
@@ -224,6 +224,13 @@ def test_a_strict_module_has_its_clients_and_no_stub(generate):
     assert {"TypedClient", "PageProperty", "PageSort", "PageWhere"} <= set(made.__all__)
     assert not Path("made.pyi").exists()
     assert generate(PAGE, "--check") == 0
+
+
+@pytest.mark.parametrize("option", ["--strict", "--client"])
+def test_dir_lists_the_clients_for_completion_in_notebooks(generate, option):
+    generate(PAGE, option)
+
+    assert {"Page", "PageWhere", "TypedClient", "__name__"} <= set(dir(load()))
 
 
 def test_the_classes_of_a_strict_module_keep_their_names(generate):
