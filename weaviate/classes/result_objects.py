@@ -52,7 +52,7 @@ class ObjectFactory:
         return call.finish()
 
     def _choose(self, first: Call, second: Call) -> Call:
-        """Return `second` if the class has given a stored value its type, with another result than in `first`."""
+        """Return `second` if the class has given a stored value its type, as later rows get such values too."""
         second.typed -= second.empty - first.stored
         typed = second.typed - first.stored
         if not typed:
@@ -60,7 +60,7 @@ class ObjectFactory:
         differing = {key for key in typed if repr(second.values[key]) != repr(first.values[key])}
         overridden = first.replaced - differing  # may be no conversion, as in `min(total, CAP)`
         self._remember(second, certain=(typed & second.row.ambiguous) - overridden)
-        return second if differing else first
+        return second
 
     def _remember(self, call: Call, *, certain: set[str]) -> None:
         """Keep what a call has shown. A class that converts a field likely converts the missing amounts too."""

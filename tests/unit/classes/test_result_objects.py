@@ -286,6 +286,18 @@ def test_a_class_that_overrides_a_member_in_one_row_sees_members_in_the_others(r
     assert [hit.is_open for hit in read(Hit, {"wordCount": 0}, {}, {})] == [False, True, True]
 
 
+def test_a_class_that_reads_a_field_before_it_converts_it_gives_equal_rows_one_result(read):
+    @dataclasses.dataclass
+    class Hit:
+        tags: list[Status]
+
+        def __post_init__(self):
+            self.is_public = "closed" not in self.tags
+            self.tags = [Status(tag) for tag in self.tags]
+
+    assert [hit.is_public for hit in read(Hit, {}, {})] == [False, False]
+
+
 def test_a_class_that_overrides_an_amount_or_a_day_in_some_rows_sees_converted_values_in_the_others(read):
     @dataclasses.dataclass
     class Hit:
