@@ -176,6 +176,14 @@ def test_a_write_by_a_pattern_with_more_matches_than_are_checked_is_silent(clien
     assert client.batch.delete_objects(name, text("Like", "report*"))["results"]["successful"] == 1100
 
 
+@pytest.mark.since("1.39")
+def test_a_negated_pattern_warns_before_it_reaches_a_text_that_fits(client, files):
+    with pytest.raises(UserWarning, match=r"also matches objects whose source is 'report\.pdf'"):
+        client.batch.delete_objects(files, joined("Not", text("Like", "rep*pdf")))
+
+    assert numbers(client, files) == [0, 1, 2, 3]
+
+
 def test_a_write_is_silent_if_no_other_text_decides_a_match(client, files):
     def matches(where, sender=client):
         return sender.batch.delete_objects(files, where, dry_run=True)["results"]["matches"]

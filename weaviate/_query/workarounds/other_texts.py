@@ -72,15 +72,17 @@ class OtherTexts(Workaround):
         whole = ExactFilter(request.where, request.class_name, classes, self.triggers)
         by_words = self._by_words(request)
         texts = [text for text in whole.texts if text.clause in by_words and _suggests_whole_texts(text)]
-        selecting = [text for text in texts if _selects(text, request.where)]
-        if selecting:
+        # What a pattern misses, its negation reaches.
+        reaching = [text for text in texts if _selects(text, request.where) or _before_inner_wildcard(text)]
+        if reaching:
             rows = yield from self._page(whole, request.where)
             reached = set(rows)
             if request.is_exact:
                 reached = yield from self._matches(ExactFilter(request.where, request.class_name, classes), rows)
             for uuid in sorted(reached - (yield from self._matches(whole, rows))):
-                for text in selecting:
-                    if text.matches(rows[uuid]) != _is_positive(text) and self._warn("also matches", text, rows[uuid]):
+                for text in reaching:
+                    must_match = _is_positive(text) and _selects(text, request.where)
+                    if text.matches(rows[uuid]) != must_match and self._warn("also matches", text, rows[uuid]):
                         return
         yield from self._check_skipped(request.where, whole, texts)
 
@@ -147,13 +149,18 @@ def _suggests_whole_texts(text: TextCondition) -> bool:
     return not all(value.isalnum() for value in text.values)
 
 
+def _before_inner_wildcard(text: TextCondition) -> str | None:
+    """Return a pattern of Like up to its first inner wildcard, or None. Such a wildcard can't span two words."""
+    start = re.match(r"([*?]*[^*?]*\w)[*?]+\w", "".join(text.values))
+    return start[1] if start and text.clause["operator"] == "Like" else None
+
+
 def _maybe_skipped(text: TextCondition, release: Release, *, selects: bool) -> JsonObject | None:
     """Return a filter for the objects that a condition may skip although their whole texts pass, or None."""
     operator = text.clause["operator"]
     if selects:
-        # A wildcard inside a pattern can't span two words, so look at the texts that fit up to that wildcard.
-        start = re.match(r"([*?]*[^*?]*\w)[*?]+\w", "".join(text.values)) if operator == "Like" else None
-        return None if start is None else _condition(text, "Like", f"{start[1]}*")
+        start = _before_inner_wildcard(text)
+        return None if start is None else _condition(text, "Like", f"{start}*")
     if _is_positive(text):
         return text.clause
     if operator == "NotEqual" and text.definition.get("tokenization") in TOKENIZERS:
