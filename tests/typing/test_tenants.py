@@ -160,6 +160,22 @@ def test_a_forgotten_tenant_is_reported(errors: dict[Case, str], module: str) ->
     assert missed == [call.removeprefix("await ") for call in forgotten(unchecked)] + forgotten(unchecked)
 
 
+def test_pyrefly_accepts_a_wrapped_import(tmp_path: Path) -> None:
+    write_modules(tmp_path)
+    call = "tenacity.retry(client.batch.import_objects)([Article()], Article)"
+    for module in MODULES:
+        functions = [
+            f"def for_{n}(client: {name}) -> None: {call}" for n, name in enumerate(["weaviate.Client", "TypedClient"])
+        ]
+        tmp_path.joinpath(f"use_{module}.py").write_text(
+            "\n".join(["import tenacity", START.format(module), *functions])
+        )
+
+    messages = checkers.pyrefly(tmp_path, *(f"use_{module}.py" for module in MODULES))
+
+    assert [item.text for item in messages if item.is_error] == []
+
+
 def test_nothing_else_is_reported(errors: dict[Case, str]) -> None:
     assert {case: text for case, text in errors.items() if case.group != "forgotten"} == {}
 

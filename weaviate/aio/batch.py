@@ -366,6 +366,21 @@ class AsyncBatch(BatchState[TaskEngine], Generic[Usable_contra]):
     ) -> ImportResult: ...
     @overload
     async def import_objects(
+        self,
+        objects: AsyncObjects,
+        class_name: str | type[Usable_contra],
+        *,
+        uuid: UuidSource = None,
+        vector: VectorSource = None,
+        tenant: str | None = None,
+        progress: bool | None = None,
+        total: int | None = None,
+        objects_per_minute: float | None = None,
+        if_exists: IfExists = "replace",
+        **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+    @overload
+    async def import_objects(
         self: AsyncBatch[MultiTenant],
         objects: AsyncObjects,
         class_name: str | type[Typed],

@@ -382,6 +382,21 @@ class Batch(BatchState[ThreadEngine], Generic[Usable_contra]):
         if_exists: IfExists = "replace",
         **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
+    @overload  # pyrefly can't solve the variables of overloads behind a decorator, such as `tenacity.retry`
+    def import_objects(
+        self,
+        objects: Objects,
+        class_name: str | type[Usable_contra],
+        *,
+        uuid: UuidSource = None,
+        vector: VectorSource = None,
+        tenant: str | None = None,
+        progress: bool | None = None,
+        total: int | None = None,
+        objects_per_minute: float | None = None,
+        if_exists: IfExists = "replace",
+        **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
     @overload
     def import_objects(
         self: Batch[MultiTenant],
