@@ -146,7 +146,7 @@ def _select_proxy(proxies: Mapping[str, str | None], server: ServerUrl) -> str |
     hosts = [f"[{server.host}]", server.host, f"*{server.host}"]
     hosts += [*(f"{wildcard}{domain}" for domain in domains for wildcard in ("*.", "*")), "*"]
     places = [*(f"{host}:{server.port}" for host in hosts), *hosts]
-    keys = [f"{scheme}://{place}" for place in places for scheme in (server.scheme, "all")]
+    keys = [f"{scheme}://{place}{end}" for place in places for scheme in (server.scheme, "all") for end in ("", "/")]
     keys += [server.scheme, f"{server.scheme}://", "all", "all://"]
     return next((proxies[key] for key in keys if key in proxies), None)
 

@@ -311,6 +311,7 @@ def test_proxies_are_shown_by_scheme(proxies, trust_env, shown, environment):
         ("https://s.test", {"http://": OTHER, "https://": PROXY}, PROXY),
         ("https://s.test", {"all://": PROXY}, PROXY),
         ("https://s.test", {"https": OTHER, "https://s.test": PROXY}, PROXY),
+        ("https://s.test", {"https://s.test/": PROXY}, PROXY),
         ("https://s.test:8", {"https://s.test": OTHER, "all://s.test:8": PROXY}, PROXY),
         ("https://a.s.test", {"all://*.s.test": PROXY}, PROXY),
         ("https://s.test", {"all://*.s.test": OTHER, "https://t.test": OTHER}, None),
