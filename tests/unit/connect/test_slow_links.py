@@ -203,6 +203,18 @@ def test_the_read_timeout_ends_an_upload_without_progress(kind, behaviour):
     assert "total" not in str(caught.value)
 
 
+@pytest.mark.parametrize("body", [b"", BODY * 4], ids=["read", "write"])
+@pytest.mark.parametrize(
+    ("timeouts", "limit"), [(Timeouts(10, 0.1, total=60), "0.1 s"), (Timeouts(10, 60, total=1), "the total timeout")]
+)
+def test_a_timeout_over_tls_names_its_limit(kind, body, timeouts, limit):
+    with (
+        Loopback(lambda exchange: exchange.stopped.wait(), early=True, tls=server_context()) as server,
+        pytest.raises(WeaviateTimeoutError, match=f"within {limit}"),
+    ):
+        send(kind, server.url, body, timeouts)
+
+
 def test_a_large_request_arrives_whole_over_tls(kind, parser):
     with Loopback(tls=server_context()) as server:
         send(kind, server.url, BODY * 3, Timeouts(20, 20))
