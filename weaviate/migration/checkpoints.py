@@ -5,6 +5,7 @@ A checkpoint is a single object in a separate class on the server, so that any m
 
 from __future__ import annotations
 
+import time
 from dataclasses import asdict, dataclass, field, replace
 from typing import TYPE_CHECKING, Any, Literal
 
@@ -50,6 +51,9 @@ INFERRED = "inferred later"
 
 FORMAT = 2
 """The version of the checkpoint format."""
+
+_RECENT_SECONDS = 5.0
+"""The time for which a check of the owner holds. Other runs wait three times as long before they take over."""
 
 
 class TakenOverError(MigrationError):
@@ -241,6 +245,7 @@ class CheckpointKeeper:
         self.state = state
         self._owner = owner
         self._election_seconds = election_seconds
+        self._checked_at = 0.0
 
     def create(self, *, may_have_rivals: bool) -> Flow[None]:
         """Store the first checkpoint. A run has no rivals if it has created the checkpoint class itself."""
@@ -276,10 +281,17 @@ class CheckpointKeeper:
 
     def check(self) -> Flow[JsonObject]:
         """Raise `TakenOverError` unless this run owns the checkpoint. Return its stored properties."""
+        started = time.time()  # a monotonic clock stops while a laptop sleeps
         stored = yield from read_record(self.name)
         if stored is None or stored["properties"]["owner"] != self._owner:
             raise TakenOverError(f"another run has taken over the migration of {self.state.order.name}: let it finish")
+        self._checked_at = started
         return section(stored, "properties")
+
+    def check_unless_recent(self) -> Flow[None]:
+        """Check the owner again if this run may have stalled since the last check."""
+        if not 0 <= time.time() - self._checked_at < _RECENT_SECONDS:
+            yield from self.check()
 
     def save(self, **changes: Any) -> Flow[None]:
         """Check that this run is still the owner, then change fields of the checkpoint and store it."""

@@ -86,7 +86,7 @@ class ClassReplacement:
         self._version = version
         self._options = options
         self._bar = partial(progress_bar, total=plan.objects, wanted=options.progress)
-        self._transfer = ObjectTransfer(connection.apis, connection.clock)
+        self._transfer = ObjectTransfer(connection.apis, connection.clock, keeper.check_unless_recent)
         self._gate = Gate(keeper, version, options.accept, self._transfer)
         self._mirror = ClassMirror(connection, keeper, self._gate, self._transfer, patience, self._bar)
         self._replicas = Replicas(connection, is_accepted="replicas" in options.accept)

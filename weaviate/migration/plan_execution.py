@@ -225,6 +225,12 @@ class _Execution:
         except GeneratorExit:
             raise
         except BaseException as error:
+            if isinstance(error, TakenOverError) and self._unfinished:
+                LOG.warning(
+                    "Another run has taken over %s. If it finished while this run was stalled, the last requests of "
+                    "this run may have put back old versions of objects.",
+                    " or ".join(self._unfinished),
+                )
             with suppress(*SERVER_ERRORS):  # the original error is more useful than an error of the cleanup
                 waits = isinstance(error, Exception)  # after Ctrl-C or a cancellation, don't wait for the server
                 stop = self._patience.retry_any_error(self._stop) if waits else self._stop()

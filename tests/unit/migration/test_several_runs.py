@@ -2,8 +2,10 @@
 
 import asyncio
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
 from itertools import count
+from uuid import UUID
 
 import pytest
 
@@ -211,6 +213,29 @@ def test_a_killed_run_is_taken_over_after_15_seconds(moment):
 
     assert 15 <= sum(worker.slept) < 30
     assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
+@pytest.mark.parametrize(("way", "successor"), [("new alias", "Article_v2"), ("refill", "Article")])
+def test_a_run_that_wakes_up_between_two_batches_overwrites_nothing(way, successor, monkeypatch, caplog):
+    scene, stalls = Scene(way), []
+    uuids = [str(UUID(int=2**128 - number)) for number in range(1, 101)]
+    scene.client.batch.import_objects([{"id": uuid, "words": "3"} for uuid in uuids], "Article")
+
+    def stall(request, send):
+        response = send(request)
+        if "/batch/" in request.target and f'"{successor}"'.encode() in request.content and not stalls:
+            stalls.append(time.time() + 60)
+            Worker(scene).apply()
+            scene.client.data_object.replace({"words": 4}, "Article", uuids[0])
+            scene.client.data_object.delete(uuids[1], "Article")
+            monkeypatch.setattr(time, "time", lambda: stalls[0])
+        return response
+
+    Worker(scene, stall).apply()
+
+    objects = scene.objects()
+    assert (objects[uuids[0]][0], uuids[1] in objects, len(objects)) == ({"words": 4}, False, 101)
+    assert "has taken over Article" in caplog.text
 
 
 def test_a_run_that_has_failed_or_paused_is_not_waited_for(caplog):
