@@ -65,6 +65,7 @@ def encode_object(
     where: str = "",
     *,
     as_message: bool = False,
+    warns: bool = True,
 ) -> tuple[bytes, bool]:
     """Encode an object for a batch request, and return the pair `(payload, is_plain)`.
 
@@ -73,10 +74,11 @@ def encode_object(
     messages.
 
     The payload is JSON. With `as_message=True` it is a gRPC message, unless only the REST API accepts the vector.
+    `warns=False` is for values that the server has already: they need no warning about dates or integers.
     """
     if type(properties) is not dict and not isinstance(properties, Mapping):  # pyright: ignore[reportUnnecessaryIsInstance]
         raise TypeError(f"data_object must be a dict, {type_name(properties)} was given")
-    values = encode_properties(properties, where or f"object {uuid}.properties")
+    values = (encode_properties if warns else encode_json)(properties, where or f"object {uuid}.properties")
     is_plain = values.find(_RESULT_KEY) < 0  # `in` is slower, because it first tries to convert to an int
     if vector is None and tenant is None and not as_message:
         return b"".join((_class_part(class_name), values, b',"id":"', uuid.encode(), b'"}')), is_plain

@@ -190,7 +190,7 @@ def _as_messages(bodies: Sequence[JsonObject]) -> list[Item] | None:
         vectors = vectors_of(body)
         vector = vectors.get(UNNAMED) if vectors.keys() <= {UNNAMED} else vectors
         try:
-            payload, _ = encode_object(body["properties"], name, uuid, vector, tenant, as_message=True)
+            payload, _ = encode_object(body["properties"], name, uuid, vector, tenant, as_message=True, warns=False)
         except (TypeError, ValueError):  # the server has stored this value, so the server decides
             return None
         if not is_message(payload):

@@ -52,6 +52,18 @@ def test_only_one_vector_of_each_class_travels_as_json(alias):
     assert (link.vectors(), traffic.count(b",0.1]")) == (link.before, 2)
 
 
+@pytest.mark.filterwarnings("error")
+def test_a_stored_date_that_an_import_warns_of_is_copied_without_a_warning():
+    link, born = Link(), "0001-01-01T00:00:00Z"
+    link.near.schema.property.create("Article", {"name": "born", "dataType": ["date"]})
+    with pytest.warns(UserWarning, match="a date before"):
+        link.near.data_object.update({"born": born}, "Article", FIRST)
+
+    link.apply()
+
+    assert link.near.data_object.get_by_id(FIRST, class_name="Article")["properties"] == {"words": 1, "born": born}
+
+
 @pytest.mark.parametrize("refusal", [answer(404), answer(500, {"code": "unknown", "message": "no"})])
 def test_refused_messages_give_way_to_json(refusal):
     link = Link(lambda request, send: refusal if "grpc-web" in request.target else send(request))
