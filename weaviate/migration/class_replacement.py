@@ -421,6 +421,7 @@ class ClassReplacement:
     def _refill(self) -> Flow[None]:
         state = self._keeper.state
         inventory = yield from read_inventory(self._version)
+        yield from self._keeper.check_unless_recent()
         is_compared = state.doubt and self.order.name in inventory.classes
         if state.phase == "clean up" and (
             is_compared or not self.order.is_copy(inventory.classes.get(self.order.copy))

@@ -153,7 +153,7 @@ class Gate:
         if not self._is_open:
             raise MigrationError(f"{order.source} is not proved to be in {order.copy}: apply the schema again")
         if order.name == order.source:
-            yield from schema_calls.delete_class(order.name)
+            yield from self._delete_class(order.name)
         else:
             yield from schema_calls.delete_alias(order.name)
 
@@ -190,7 +190,7 @@ class Gate:
         if not (yield from is_source_in_use(self._keeper.state, inventory)):
             raise MigrationError(f"another run has switched {order.name} meanwhile: apply the schema again")
         if order.is_copy(inventory.classes.get(order.copy)):
-            yield from schema_calls.delete_class(order.copy)
+            yield from self._delete_class(order.copy)
 
     # After the switch.
 
@@ -204,7 +204,7 @@ class Gate:
         self.own_copy(inventory)  # raises if the copy with the rescued objects is gone
         objects = yield from evidence.read_all(stray)
         if objects == rescued:
-            yield from schema_calls.delete_class(self._order.name)
+            yield from self._delete_class(self._order.name)
 
     def delete_old_class(self) -> Flow[str | None]:
         """Delete the class that the alias led to before the switch, if that loses no data.
@@ -233,7 +233,7 @@ class Gate:
         if is_untouched and has_tenants(old):
             is_untouched = yield from is_older_than_copy(old, new)
         if is_untouched or (yield from evidence.is_in_successor(old, new, state, self._transfer, is_filled=is_filled)):
-            yield from schema_calls.delete_class(order.source)
+            yield from self._delete_class(order.source)
             return None
         replaced = (
             f"The old class {order.source} is kept, because {order.successor} may not be the class that was filled "
@@ -279,7 +279,7 @@ class Gate:
             )
         objection = self.lost_writes_message()
         if not objection:
-            yield from schema_calls.delete_class(order.copy)
+            yield from self._delete_class(order.copy)
         return objection
 
     # Deletes that remove no user data.
@@ -317,6 +317,11 @@ class Gate:
         if not self._order.is_copy(inventory.classes.get(name)):
             raise MigrationError(f"the copy {name} was deleted or replaced by another class: apply the schema again")
         return inventory.classes[name]
+
+    def _delete_class(self, name: str) -> Flow[None]:
+        """Delete a class, unless this run has stalled since its checks, and another run has taken over meanwhile."""
+        yield from self._keeper.check_unless_recent()
+        yield from schema_calls.delete_class(name)
 
     def _checked_inventory(self) -> Flow[Inventory]:
         """Check that this run still owns the migration, then read the server's current classes and aliases."""

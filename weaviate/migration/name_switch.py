@@ -100,6 +100,7 @@ class NameSwitch:
         rejection = None
         for _ in range(_ATTEMPTS):
             inventory = yield from read_inventory(self._version)
+            yield from self._keeper.check_unless_recent()
             copy = self._gate.own_copy(inventory)
             if (yield from delete_if_half_created(order.name, inventory)):
                 continue

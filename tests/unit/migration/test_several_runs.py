@@ -238,6 +238,28 @@ def test_a_run_that_wakes_up_between_two_batches_overwrites_nothing(way, success
     assert "has taken over Article" in caplog.text
 
 
+def test_a_run_that_wakes_up_after_its_last_check_does_not_delete_the_finished_class(monkeypatch):
+    rehearsal, scene = Worker(Scene("refill")), Scene("refill")
+    rehearsal.apply()
+    reads = 0
+    for request in rehearsal.network.requests:
+        if (request.method, request.target) == ("DELETE", "/v1/schema/Article"):
+            break
+        reads += request.method == "GET"
+    numbers, later = count(1), time.time() + 60
+
+    def stall(request, send):
+        response = send(request)
+        if request.method == "GET" and next(numbers) == reads:
+            Worker(scene).apply()
+            monkeypatch.setattr(time, "time", lambda: later)
+        return response
+
+    Worker(scene, stall).apply()
+
+    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
 def test_a_run_that_has_failed_or_paused_is_not_waited_for(caplog):
     scene = Scene("new alias")
     with pytest.raises(UnexpectedStatusCodeException):
