@@ -25,6 +25,10 @@ class Shards(FaultServer):
     def look_ups(self):
         return [line for line in self.lines if "/v1/objects/" in line]
 
+    @property
+    def looked_up(self):
+        return {uuid for uuid in IDS[:10] if any(uuid in line for line in self.look_ups)}
+
     def send(self, request, deadline):
         if self.may_read or request.method == "POST":
             return super().send(request, deadline)
@@ -170,3 +174,103 @@ def test_references_are_looked_up_too(run, may_read, expected):
     batch.flush()
 
     assert {UUID(item.uuid).int: item.stored for item in batch.failed_references} == expected
+
+
+class CountedShards(Shards):
+    """A server that says that the class has `count` shards. With None, it refuses to say."""
+
+    def __init__(self, count):
+        super().__init__()
+        self.count = count
+
+    def send(self, request, deadline):
+        if "/v1/schema/" not in request.target:
+            return super().send(request, deadline)
+        if self.count is None:
+            return answer(500)
+        return answer(200, {"class": "Article", "shardingConfig": {"actualCount": self.count}})
+
+
+@pytest.mark.parametrize(("count", "later"), [(1, []), (2, IDS[2:6:2]), (None, IDS[2:6:2])])
+def test_in_a_class_with_one_shard_only_the_objects_before_the_error_are_looked_up(run, count, later):
+    server = CountedShards(count)
+
+    batch = run(server, [IDS[1], *IDS[:6:2]])
+
+    assert (failures(batch), server.looked_up) == (dict.fromkeys(IDS[:6:2], False), {IDS[1], *later})
+
+
+def test_the_shard_of_one_tenant_says_nothing_about_other_tenants_and_classes():
+    server = Shards()
+    batch = batch_on(server, batch_size=100, dynamic=False, callback=None)
+
+    batch.add_data_object({}, "Article", IDS[0], tenant="anna")
+    batch.add_data_object({}, "Article", IDS[1], tenant="ben")
+    batch.add_data_object({}, "Author", IDS[3], tenant="anna")
+    batch.flush()
+
+    assert (failures(batch), server.looked_up) == ({IDS[0]: False}, {IDS[3]})
+
+
+def test_once_an_object_was_missing_an_unknown_error_leaves_unchecked_objects_in_doubt(run):
+    server = Shards("a wording of a later version")
+    batch = run(server, IDS[:4:2])
+    server.may_read = False
+
+    for uuid in IDS[4:8:2]:
+        batch.add_data_object({}, "Article", uuid)
+    batch.flush()
+
+    assert failures(batch)[IDS[6]] is None
+
+
+def test_after_many_missing_objects_the_others_are_unknown_without_a_look_up(run, monkeypatch):
+    monkeypatch.setattr("weaviate.batch.silence.MAX_MISSED_LOOKUPS", 2)
+    server = Shards()
+
+    batch = run(server, IDS[:12:2], batch_size=3)
+
+    assert list(failures(batch).values()) == [False, False, False, False, None, None]
+    assert len(server.look_ups) == 2
+
+
+class LosesRepeats(Shards):
+    """A server that rejects references to `IDS[0]`, and silently drops one that it has `most` times."""
+
+    def __init__(self, most):
+        super().__init__(times=0)
+        self.most = most
+
+    def _store(self, item):
+        if item.get("to", "").endswith(IDS[0]):
+            return item | {"result": {"status": "FAILED", "errors": {"error": [{"message": self.error}]}}}
+        if "to" in item and self.references.total() >= self.most:
+            return item | {"result": {"status": "SUCCESS"}}
+        return super()._store(item)
+
+
+@pytest.mark.parametrize("most", [0, 1, 2, 3])
+def test_equal_references_are_counted(run, most):
+    server = LosesRepeats(most)
+    batch = run(server, [IDS[1]], consistency_level="ALL")
+
+    for target in IDS[0], IDS[1], IDS[1], IDS[1]:
+        batch.add_reference(IDS[1], "Article", "next", target, "Article")
+    batch.flush()
+
+    assert [item.stored for item in batch.failed_references] == [False] * (4 - most)
+    assert all("consistency_level=ALL" in line for line in server.look_ups)
+
+
+def test_once_a_reference_was_missing_an_unknown_error_leaves_unchecked_references_in_doubt(run):
+    server = LosesRepeats(most=0)
+    server.error = "a wording of a later version"
+    batch = run(server, [IDS[1]])
+
+    for may_read in True, False:
+        server.may_read = may_read
+        for target in IDS[:2]:
+            batch.add_reference(IDS[1], "Article", "next", target, "Article")
+        batch.flush()
+
+    assert batch.failed_references[-1].stored is None

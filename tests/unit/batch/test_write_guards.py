@@ -193,6 +193,16 @@ def test_an_exact_write_compares_whole_texts_if_the_client_checks_a_wide_range_i
     assert write(notes, all_of(SEA, LATER), exact=True) == [2, 4]
 
 
+@pytest.mark.parametrize(("exact", "meant"), [(True, [0, 2, 3]), (False, [0, 1, 2, 3])])
+@pytest.mark.parametrize("batch_size", [1, 4])
+def test_an_iteration_shows_what_a_write_would_reach(notes, exact, meant, batch_size):
+    options = {"where": any_of(SEA, LATER), "exact": exact, "batch_size": batch_size}
+
+    assert [
+        note["properties"]["n"] for note in notes.client.data_object.iterate("Note", tenant="a", **options)
+    ] == meant
+
+
 @each_write
 def test_another_write_warns_of_other_texts_before_it_changes_them(notes, write):
     with pytest.raises(UserWarning, match="exact=True"):
@@ -324,6 +334,15 @@ def test_a_filter_that_needs_a_check_deletes_expired_objects_but_does_not_update
     assert ExpiredNotes().delete(given, exact=True) == [0, 1]
     with pytest.warns(UserWarning, match="can't check them"):
         assert ExpiredNotes().update(given) == [1]
+
+
+@each_write
+def test_an_exact_write_reaches_an_expired_object_that_matches_another_condition(write):
+    notes = ExpiredNotes()
+    notes.put(2, "salt", until="2020-01-01T00:00:00Z")
+    notes.put(3, "deep sea", until="2020-01-01T00:00:00Z")
+
+    assert write(notes, any_of(where("text", "Equal", "deep"), FIRST, where("n", "Equal", 2)), exact=True) == [0, 2]
 
 
 def test_the_key_of_a_tenant_updates_its_expired_objects_with_all_others():
