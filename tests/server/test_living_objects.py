@@ -502,3 +502,20 @@ def test_a_high_limit_takes_no_request_that_the_server_rejects(real, caplog):
         return caplog.text.count(" attempt ")
 
     assert requests_for(7000) == requests_for(10_000) == requests_for(70)
+
+
+@pytest.mark.filterwarnings("ignore:Slow query")
+def test_hidden_objects_with_a_value_do_not_match_is_null(server, monkeypatch):
+    monkeypatch.setattr("weaviate._query.workarounds.null_filters.FEW", 1)
+    indexes = {"indexNullState": True, "indexTimestamps": True}
+
+    with weaviate.Client(server(NEWEST, env=NO_CLEAN_UP).url) as client:
+        memory = create(client, "_creationTimeUnix", properties=[prop("_source", "text")], invertedIndexConfig=indexes)
+        name = memory.__collection__
+        for properties in {"_source": "a"}, {"_source": "b"}, {}:
+            client.data_object.create(properties, name)
+        query = client.query.aggregate(name).with_where(
+            {"path": ["_source"], "operator": "IsNull", "valueBoolean": True}
+        )
+
+        assert query.with_meta_count().do()["data"]["Aggregate"][name] == [{"meta": {"count": 1}}]

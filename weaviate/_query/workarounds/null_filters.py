@@ -292,7 +292,8 @@ class _Unindexed:
                 # The unchanged request misses those few objects too. Finding them is not worth reading all objects.
                 return _Share.NONE
         yield from self._server.warn_if_slow(self._remedy(), number=number)
-        most_are_null = 2 * nulls >= len(sample)
+        # Expired objects can leave the sample empty. With a name such as "_source", the index lacks those with a value.
+        most_are_null = 2 * nulls >= len(sample) if sample else not self._name.startswith("_")
         exceptions = yield from find_exceptions(self._name, self._filter, self._server, most_are_null=most_are_null)
         are_most_wanted = most_are_null == self._wants_null
         if not exceptions:
