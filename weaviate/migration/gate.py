@@ -324,9 +324,10 @@ class Gate:
         yield from schema_calls.delete_class(name)
 
     def _checked_inventory(self) -> Flow[Inventory]:
-        """Check that this run still owns the migration, then read the server's current classes and aliases."""
+        """Read the server's current classes and aliases, then check that this run still owns the migration."""
+        inventory = yield from read_inventory(self._version)
         yield from self._keeper.check()
-        return (yield from read_inventory(self._version))
+        return inventory
 
 
 def _advice(kept: str, successor: str) -> str:

@@ -260,6 +260,26 @@ def test_a_run_that_wakes_up_after_its_last_check_does_not_delete_the_finished_c
     assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
 
 
+def test_a_run_that_wakes_up_during_its_clean_up_ends_well(monkeypatch):
+    scene, later = Scene("moved alias"), time.time() + 60
+    rehearsal = Worker(Scene("moved alias"))
+    rehearsal.apply()
+    lines = [(request.method, request.target) for request in rehearsal.network.requests]
+    before_delete = lines[: lines.index(("DELETE", "/v1/schema/Article_v2"))]
+    last_inventory = max(number for number, line in enumerate(before_delete) if line == ("GET", "/v1/schema"))
+    numbers = count()
+
+    def stall(request, send):
+        if next(numbers) == last_inventory:
+            Worker(scene).apply()
+            monkeypatch.setattr(time, "time", lambda: later)
+        return send(request)
+
+    Worker(scene, stall).apply()
+
+    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
 def test_a_run_that_has_failed_or_paused_is_not_waited_for(caplog):
     scene = Scene("new alias")
     with pytest.raises(UnexpectedStatusCodeException):
