@@ -112,7 +112,8 @@ def restart():
 
 def expire_up_to(admin, client, name, border):
     """Set the duration so that the objects from before the time `border` have expired, but none written 6 s later."""
-    seconds = int(time.time() - border - 1.5)  # the client may lag a second behind the server's clock
+    # The client may lag a second behind the server's clock. A case that is being shrunk may have lost its wait.
+    seconds = max(int(time.time() - border - 1.5), 0)
     admin.schema.update_config(name, {"objectTtlConfig": {"defaultTtl": seconds}})
     client._connection.apis.saw_schema_change()  # it would go on with the duration in its cache for a minute
 

@@ -206,7 +206,8 @@ class Groups(SearchCall):
     def _only_skips_groups(self, result: Any, wanted: list[str], contents: Contents) -> bool:
         """Return True if a vector search is right, except that it lacks as many groups as its offset, or fewer."""
         values = {key: contents.rows[key][self.group] for key in wanted}
-        skipped = set(values.values()) - {values.get(key) for key in self._found(result, contents)}
+        required = {values[key] for key in values.keys() - self.optional(contents)}
+        skipped = required - {values.get(key) for key in self._found(result, contents)}
         if self.search.kind != "near_vector" or len(skipped) > self.offset:
             return False
         return not self._groups_problem(result, [key for key in wanted if values[key] not in skipped], contents)
