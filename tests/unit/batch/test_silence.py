@@ -274,3 +274,37 @@ def test_once_a_reference_was_missing_an_unknown_error_leaves_unchecked_referenc
         batch.flush()
 
     assert batch.failed_references[-1].stored is None
+
+
+def test_a_shard_s_refusal_shows_that_the_server_is_no_mock():
+    errors = {IDS[0]: READ_ONLY, IDS[2]: "a wording of a later version"}
+    server = Shards(may_read=False)
+
+    def store(item):
+        failed = {"status": "FAILED", "errors": {"error": [{"message": errors.get(item["id"])}]}}
+        return item | {"result": failed if item["id"] in errors else {"status": "SUCCESS"}}
+
+    server._store = store
+    batch = batch_on(server, batch_size=100, dynamic=False, callback=None)
+    for uuid, tenant in zip(IDS[:4], ["anna", "anna", "ben", "ben"], strict=True):
+        batch.add_data_object({}, "Article", uuid, tenant=tenant)
+    batch.flush()
+
+    assert failures(batch) == {IDS[0]: False, IDS[1]: False, IDS[2]: False, IDS[3]: None}
+
+
+def test_references_before_and_after_the_refusal_of_a_tenant_s_shard_are_reported(run):
+    batch = run(LosesRepeats(most=0), [IDS[1]], tenant="anna")
+
+    for target in IDS[1], IDS[0], IDS[3]:
+        batch.add_reference(IDS[1], "Article", "next", target, "Article", tenant="anna")
+    batch.flush()
+
+    assert [item.stored for item in batch.failed_references] == [False] * 3
+
+
+def test_objects_are_looked_up_after_a_response_that_left_none_in_doubt(run):
+    assert failures(run(Shards(), [IDS[1], IDS[3], IDS[0], IDS[2]], batch_size=2, callback=list)) == {
+        IDS[0]: False,
+        IDS[2]: False,
+    }

@@ -193,6 +193,11 @@ def test_an_exact_write_compares_whole_texts_if_the_client_checks_a_wide_range_i
     assert write(notes, all_of(SEA, LATER), exact=True) == [2, 4]
 
 
+@pytest.mark.usefixtures("_small_pages")
+def test_an_update_by_search_messages_reaches_the_matches_of_all_pages():
+    assert Notes(["sea"] * 7, query_api="search").update(LATER) == [2, 3, 4, 5, 6]
+
+
 @pytest.mark.parametrize(("exact", "meant"), [(True, [0, 2, 3]), (False, [0, 1, 2, 3])])
 @pytest.mark.parametrize("batch_size", [1, 4])
 def test_an_iteration_shows_what_a_write_would_reach(notes, exact, meant, batch_size):
