@@ -1,7 +1,9 @@
 """The examples of the README that need more than `import weaviate`: generated types, or a fixture."""
 
+import os
 import re
 import shutil
+import subprocess
 import sys
 from pathlib import Path
 
@@ -18,13 +20,19 @@ TYPED, SWITCH, RAG = (code for _, code in blocks(README, ("py",)))
 
 @pytest.fixture
 def library(tmp_path, monkeypatch):
-    """Run the README's command for types in a folder like a clone."""
-    shutil.copytree(ROOT / "examples", tmp_path / "examples")
-    (tmp_path / "demo").mkdir()
-    monkeypatch.chdir(tmp_path / "demo")
-    monkeypatch.syspath_prepend(tmp_path / "demo")
+    """Start in a folder like a clone, and take the README's steps up to its command for types."""
+    clone = tmp_path / "clone"
+    shutil.copytree(ROOT / "examples", clone / "examples")
+    shutil.copy(ROOT / "pyproject.toml", clone)
+    [steps] = (code for _, code in blocks(README, ("sh",)) if code[-1].startswith("weaviate-codegen"))
+    actions = {"mkdir": os.mkdir, "cp": shutil.copy, "cd": monkeypatch.chdir}
+
+    monkeypatch.chdir(clone)
+    for command, *arguments in map(str.split, steps[:-1]):
+        actions[command](*arguments)
+    monkeypatch.syspath_prepend(Path.cwd())
     monkeypatch.delitem(sys.modules, "library", raising=False)
-    assert codegen(re.search(r"^weaviate-codegen (classes .*)", README.read_text("utf-8"), re.M)[1].split()) == 0
+    assert codegen(steps[-1].split()[1:]) == 0
 
 
 def test_the_line_that_switches_is_the_one_that_the_tests_of_the_installation_run():
@@ -51,6 +59,16 @@ def test_the_test_of_a_rag_function_passes(weaviate_local):
     exec("\n".join(RAG), namespace := {})
 
     namespace["test_the_model_gets_the_best_note"](weaviate_local)
+
+
+@pytest.mark.tools
+def test_pytest_runs_in_the_folder_of_the_new_project_without_our_plugins(library):
+    Path("test_rag.py").write_text("\n".join(RAG))
+
+    done = subprocess.run([sys.executable, "-m", "pytest", "-p", "no:timeout"], capture_output=True, text=True)
+
+    assert "1 passed" in done.stdout, done.stdout + done.stderr
+    assert done.returncode == 0
 
 
 def test_each_link_to_a_file_leads_to_one():
