@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate._core.definitions import properties_by_name, section
+from weaviate._core.definitions import data_type_of, has_any_index, properties_by_name, section
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, Words, like_pattern, stopwords_of
 from weaviate._query.conditions import METADATA, by_uuids, combined, conditions, listed, with_enum_names
 from weaviate.exceptions import QueryTypeError, QueryValueError
@@ -85,8 +85,7 @@ class TextCondition:
     def finds_all_matches(self, release: Release) -> bool:
         """Return True if the server's word comparison is guaranteed to find every object that matches exactly."""
         definition = self.definition
-        has_index = definition.get("indexFilterable") is not False or definition.get("indexSearchable") is not False
-        if self.clause["operator"] not in POSITIVE_OPERATORS or not has_index:
+        if self.clause["operator"] not in POSITIVE_OPERATORS or not has_any_index(definition):
             return False
         # The other tokenizers need a dictionary, which may be disabled on the server.
         if definition.get("tokenization") not in TOKENIZERS:
@@ -271,7 +270,7 @@ def _data_type(name: str, owner: JsonObject) -> str | None:
     definition = owner
     for step in name.split("."):
         definition = properties_by_name(definition).get(step.partition("[")[0], {})
-    return next(iter(definition.get("dataType", ())), None)
+    return data_type_of(definition) if definition else None
 
 
 def _selection(paths: Sequence[Sequence[str]]) -> list[str]:

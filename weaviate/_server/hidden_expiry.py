@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import orjson
 
 from weaviate._core.arguments import class_name_of
-from weaviate._core.definitions import properties_by_name, section
+from weaviate._core.definitions import has_filterable_index, has_range_index, properties_by_name, section
 from weaviate._core.objects import date_nanoseconds
 from weaviate._core.server_faults import EARLY_EXPIRY, EXPIRED_OBJECTS
 from weaviate._core.time_to_live import TIMESTAMPS, TimeToLive
@@ -83,7 +83,7 @@ class Expiry(NamedTuple):
             is_off = section(self.definition, "invertedIndexConfig").get("indexTimestamps") is False
             return "Set indexTimestamps" if is_off else None
         item = properties_by_name(self.definition).get(self.start, {})
-        has_index = item.get("indexFilterable") is not False or item.get("indexRangeFilters")
+        has_index = has_filterable_index(item) or has_range_index(item)
         return None if has_index else f"Set indexFilterable or indexRangeFilters on {self.start}"
 
     def covers(self, item: JsonObject) -> bool:

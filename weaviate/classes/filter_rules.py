@@ -11,7 +11,16 @@ from typing import TYPE_CHECKING, Any
 
 from graphql import value_from_ast_untyped
 
-from weaviate._core.definitions import is_reference, measured_property, properties_by_name, reference_targets, section
+from weaviate._core.definitions import (
+    base_type_of,
+    has_any_index,
+    is_list_property,
+    is_reference,
+    measured_property,
+    properties_by_name,
+    reference_targets,
+    section,
+)
 from weaviate._core.objects import COMPARISONS
 from weaviate._core.time_to_live import TIMESTAMPS
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
@@ -36,19 +45,6 @@ _LEAVE_OUT = "leave this condition out"
 # What a class definition allows
 
 
-def base_type(item: JsonObject) -> str:
-    """Return the data type of a property, or of its items if it is a list."""
-    return str(item["dataType"][0]).removesuffix("[]")
-
-
-def is_indexed(item: JsonObject) -> bool:
-    """Return True if a property has an index that filters can use."""
-    if item.get("indexInverted") is False:
-        return False
-    has_keywords = base_type(item) == "text" and item.get("indexSearchable") is not False
-    return item.get("indexFilterable") is not False or has_keywords or bool(item.get("indexRangeFilters"))
-
-
 def has_index(definition: JsonObject, setting: str) -> bool:
     """Return True if a class has `indexNullState`, `indexPropertyLength` or `indexTimestamps`."""
     # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/class.go#L1197-L1201
@@ -59,7 +55,7 @@ def has_index(definition: JsonObject, setting: str) -> bool:
 
 def is_text_or_list(item: JsonObject) -> bool:
     """Return True for a property whose values have a length."""
-    return base_type(item) == "text" or item["dataType"][0].endswith("[]")
+    return base_type_of(item) == "text" or is_list_property(item)
 
 
 # Errors
@@ -103,7 +99,7 @@ def _condition_error(where: JsonObject, class_name: str, classes: Mapping[str, J
 
 def _data_type(name: str, definition: JsonObject) -> str | None:
     item = properties_by_name(definition).get(name)
-    return None if item is None else base_type(item)
+    return None if item is None else base_type_of(item)
 
 
 def _path_error(name: str, operator: str, values: list[Any], definition: JsonObject) -> str | None:
@@ -115,7 +111,7 @@ def _path_error(name: str, operator: str, values: list[Any], definition: JsonObj
     measured = measured_property(name)
     root, separator, *_ = [*re.split(r"([.\[])", measured or name), ""]
     item = properties_by_name(definition).get(root)
-    if item is not None and base_type(item) == "object" and (separator or operator == "IsNull"):
+    if item is not None and base_type_of(item) == "object" and (separator or operator == "IsNull"):
         return None  # a setting of the server decides whether it filters by nested properties
     if item is None or separator == "[":
         return f"filters can't use {name}: give the name of a property"
@@ -135,9 +131,9 @@ def _timestamp_error(name: str, values: list[Any], definition: JsonObject) -> st
 
 def _length_error(item: JsonObject, operator: str, values: list[Any], definition: JsonObject) -> str | None:
     name = item["name"]
-    if not (is_text_or_list(item) or is_reference(item) or base_type(item) == "uuid"):
-        return f"{name} is of type {base_type(item)} and has no length: compare its value"
-    if not (has_index(definition, "indexPropertyLength") and is_indexed(item)):
+    if not (is_text_or_list(item) or is_reference(item) or base_type_of(item) == "uuid"):
+        return f"{name} is of type {base_type_of(item)} and has no length: compare its value"
+    if not (has_index(definition, "indexPropertyLength") and has_any_index(item)):
         return f"class {definition['class']} has no index for len({name}) (indexPropertyLength): {_LEAVE_OUT}"
     if operator not in {*COMPARISONS, "IsNull"}:
         return f"len({name}) does not take {operator}: {_USE_COMPARISON}"
@@ -147,10 +143,10 @@ def _length_error(item: JsonObject, operator: str, values: list[Any], definition
 
 
 def _property_error(item: JsonObject, operator: str, values: list[Any], definition: JsonObject) -> str | None:
-    name, data_type = item["name"], base_type(item)
+    name, data_type = item["name"], base_type_of(item)
     if is_reference(item) and operator != "IsNull":
         return _count_error(item, operator, values)
-    if not is_indexed(item):
+    if not has_any_index(item):
         return f"{name} has no index for filters (indexFilterable): {_LEAVE_OUT}"
     if operator == "IsNull":
         missing = f"class {definition['class']} has no index for IsNull (indexNullState): compare {name} with a value"
@@ -174,7 +170,7 @@ def _count_error(item: JsonObject, operator: str, values: list[Any]) -> str | No
     """Return the error of a condition on the number of cross-references."""
     if any(value % 1 for value in values):
         return f"a filter on {item['name']} compares the number of references: give a valueInt"
-    if operator == "Like" and (values[0] < 0 or not is_indexed(item)):
+    if operator == "Like" and (values[0] < 0 or not has_any_index(item)):
         return f"Like is for texts, and {item['name']} is a reference: {_USE_COMPARISON}"
     return None
 

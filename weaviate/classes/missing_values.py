@@ -10,7 +10,7 @@ import logging
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import count_text
-from weaviate._core.definitions import properties_by_name
+from weaviate._core.definitions import data_type_of, has_any_index, properties_by_name
 from weaviate._query.conditions import VALUE_KEYS, has_any_value
 from weaviate._query.stages import QueryApi
 from weaviate._server.objects import Pager
@@ -104,8 +104,8 @@ class MissingValues:
         if len(sources) != 1:
             return None
         item = stored[sources[0]]
-        data_type = item["dataType"][0]
-        if data_type not in VALUE_KEYS or not (item.get("indexFilterable") or item.get("indexRangeFilters")):
+        data_type = data_type_of(item)
+        if data_type not in VALUE_KEYS or not has_any_index(item):
             return None
         return has_any_value(item["name"], data_type)
 

@@ -11,7 +11,14 @@ from typing import TYPE_CHECKING, Any, TypeAlias, cast
 
 from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import PRIMITIVE_TYPES
-from weaviate._core.definitions import multi_vector_names, properties_by_name, section
+from weaviate._core.definitions import (
+    base_type_of,
+    data_type_of,
+    is_reference,
+    multi_vector_names,
+    properties_by_name,
+    section,
+)
 from weaviate._core.imports import optional_package
 from weaviate._core.objects import vector_column, vectors_of, with_each_vector
 from weaviate.connect.floats import read_all_floats
@@ -144,7 +151,7 @@ def _floats(pa: Any, content: bytes) -> Any:
 
 def _array(pa: Any, definition: JsonObject, values: list[Any]) -> Any:
     """Return the values of a property as an Arrow array. Date strings become timestamps."""
-    if definition["dataType"][0] not in PRIMITIVE_TYPES:
+    if is_reference(definition):
         values = [value and [reference["beacon"] for reference in value] for value in values]
     given = _type(pa, definition, pa.string())
     wanted = _type(pa, definition, pa.timestamp("us", "UTC"))
@@ -162,7 +169,7 @@ def _converted(definition: JsonObject, value: Any) -> Any:
         return [_converted(definition, item) for item in value]
     if value is None:
         return None
-    kind = definition["dataType"][0].removesuffix("[]")
+    kind = base_type_of(definition)
     if kind == "date":
         return _microseconds(value)
     if kind == "number":
@@ -187,7 +194,7 @@ def _microseconds(date: str) -> int:
 
 def _type(pa: Any, definition: JsonObject, date: Any) -> Any:
     """Return the Arrow type of a property. `date` is the Arrow type to use for dates."""
-    name = definition["dataType"][0]
+    name = data_type_of(definition)
     if name not in PRIMITIVE_TYPES:
         return pa.list_(pa.string())  # the beacons of references
     kind = name.removesuffix("[]")

@@ -6,8 +6,7 @@ from typing import TYPE_CHECKING
 
 import orjson
 
-from weaviate._core.arguments import PRIMITIVE_TYPES
-from weaviate._core.definitions import UNNAMED, properties_by_name
+from weaviate._core.definitions import UNNAMED, is_reference, properties_by_name
 from weaviate.connect.fallback import Fallback
 from weaviate.search.replies import packed_vector, search
 
@@ -75,7 +74,7 @@ def with_found_vectors(
 def _is_whole_in_messages(definition: JsonObject) -> bool:
     """Return True if messages return a property completely. That excludes references and objects with nested blobs."""
     nested = properties_by_name(definition).values()
-    return definition["dataType"][0] in PRIMITIVE_TYPES and all(
+    return not is_reference(definition) and all(
         item["dataType"] != ["blob"] and _is_whole_in_messages(item) for item in nested
     )
 

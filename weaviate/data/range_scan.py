@@ -10,7 +10,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
 
-from weaviate._core.definitions import properties_by_name
+from weaviate._core.definitions import data_type_of, has_range_index, properties_by_name
 from weaviate._core.objects import COMPARISONS, RANGES
 from weaviate._query.conditions import VALUE_KEYS, combined, comparable, order_value, property_of, required_filters
 
@@ -82,8 +82,8 @@ class RangeScan:
 def _slow_range(clause: JsonObject, definition: JsonObject) -> _Range | None:
     name = property_of(clause) or ""
     item = properties_by_name(definition).get(name)
-    if item is None or item.get("indexRangeFilters") or clause["operator"] not in RANGES:
+    if item is None or has_range_index(item) or clause["operator"] not in RANGES:
         return None
-    data_type = item["dataType"][0]
+    data_type = data_type_of(item)
     bound = comparable(clause.get(VALUE_KEYS.get(data_type, "")), data_type)
     return None if bound is None else _Range(name, data_type, COMPARISONS[clause["operator"]], bound)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.definitions import has_any_index
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import objects
 from weaviate.local.objects.property_values import nanoseconds
@@ -38,7 +39,7 @@ def ttl_settings(
             raise Refusal(f"a time to live by {name} needs a class with invertedIndexConfig.indexTimestamps")
         document["invertedIndexConfig"]["indexTimestamps"] = True
     elif flags["enabled"] and not any(
-        (each["name"], each["dataType"]) == (name, ["date"]) and (each["indexFilterable"] or each["indexRangeFilters"])
+        (each["name"], each["dataType"]) == (name, ["date"]) and has_any_index(each)
         for each in objects(document["properties"])
     ):
         raise Refusal(f"deleteOn must be {CREATED}, {UPDATED} or a date property with an index, '{name}' was given")

@@ -10,6 +10,7 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import FLOAT32_MAX
+from weaviate._core.definitions import data_type_of
 from weaviate._core.tokenization import lower_case
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import json_text, mapping, value_text
@@ -236,7 +237,7 @@ def _property_texts(collection: Collection, module: str, chosen: Any, properties
         config: Mapping[str, Any] = given if is_object(given) else {}
         if name not in chosen if chosen else config.get("skip") is True:
             continue
-        data_type: str = definition["dataType"][0]
+        data_type = data_type_of(definition)
         if data_type.startswith("text") or (collection.history.text_rule > 1 and (chosen or data_type == "blob")):
             prefix = f"{_words(name)} " if config.get("vectorizePropertyName") is True else ""
             yield from (prefix + text for text in _value_texts(properties[name], data_type))

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import count_text
-from weaviate._core.definitions import has_tenants, properties_by_name, section
+from weaviate._core.definitions import has_any_index, has_tenants, properties_by_name, section
 from weaviate._core.time_to_live import TimeToLive
 from weaviate._query.conditions import combined
 from weaviate._query.stages import QueryApi
@@ -128,4 +128,4 @@ def _why_no_filter(stored: JsonObject, source: str) -> str | None:
         )
     if item["dataType"] != ["date"]:
         return f"{source} is not stored as a date"
-    return None if item.get("indexFilterable") or item.get("indexRangeFilters") else f"{source} has no index"
+    return None if has_any_index(item) else f"{source} has no index"

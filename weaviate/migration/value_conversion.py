@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import CANONICAL_UUID, PRIMITIVE_TYPES, beacon_of, target_of
-from weaviate._core.definitions import properties_by_name, section
+from weaviate._core.definitions import base_type_of, data_type_of, properties_by_name, section
 from weaviate._core.objects import ObjectContent, stored_date, vectors_of
 from weaviate.types import is_list
 
@@ -69,7 +69,7 @@ class ObjectConverter:
         return nulls | result
 
     def _value(self, value: Any, old: JsonObject, new: JsonObject, path: str) -> Any:
-        kind: str = new["dataType"][0]
+        kind = data_type_of(new)
         takes_list = kind.endswith("[]") or kind not in PRIMITIVE_TYPES
         given = value if is_list(value) else [value]
         items = [self._item(item, old, new, path) for item in given]
@@ -81,8 +81,8 @@ class ObjectConverter:
 
     def _item(self, value: Any, old: JsonObject, new: JsonObject, path: str) -> Any:
         """Convert a single value, or one item of a list, to the new data type. Return None if that would lose data."""
-        before = old["dataType"][0].removesuffix("[]")
-        after = new["dataType"][0].removesuffix("[]")
+        before = base_type_of(old)
+        after = base_type_of(new)
         if after not in PRIMITIVE_TYPES:
             return None if before in PRIMITIVE_TYPES else _reference(value, old["dataType"], new["dataType"])
         if before != after:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import property_name_of
-from weaviate._core.definitions import properties_by_name, section
+from weaviate._core.definitions import has_searchable_index, properties_by_name, section
 from weaviate._core.hints import did_you_mean
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
 from weaviate._query.conditions import combined, condition, listed, narrowed, no_object
@@ -99,11 +99,7 @@ def _searched(names: list[str], definition: JsonObject) -> list[JsonObject]:
 
     A weight, as in `title^2`, is ignored, because it changes only the order of the results.
     """
-    searchable = {
-        name: item
-        for name, item in properties_by_name(definition).items()
-        if item["dataType"][0] in {"text", "text[]"} and item.get("indexSearchable") is not False
-    }
+    searchable = {name: item for name, item in properties_by_name(definition).items() if has_searchable_index(item)}
     wanted = [property_name_of(name.partition("^")[0]) for name in names] or list(searchable)
     if not wanted:
         raise QueryValueError(f"{definition['class']} has no text property with indexSearchable, which bm25 needs")

@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import properties_by_name
+from weaviate._core.definitions import has_filterable_index, has_range_index, properties_by_name
 from weaviate._query.class_request import ALL_KINDS
 from weaviate._query.conditions import (
     METADATA,
@@ -168,9 +168,7 @@ class NegatedCount(Workaround):
         definition = yield from self.server.definition(fresh=True)
         properties = properties_by_name(definition)
         by_range_index = {
-            name
-            for name, item in properties.items()
-            if item.get("indexRangeFilters") and item.get("indexFilterable") is False
+            name for name, item in properties.items() if has_range_index(item) and not has_filterable_index(item)
         }
         return names - by_range_index
 

@@ -11,7 +11,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import expiry_filter, expiry_property, properties_by_name, section
+from weaviate._core.definitions import (
+    data_type_of,
+    expiry_filter,
+    expiry_property,
+    has_filterable_index,
+    has_range_index,
+    properties_by_name,
+    section,
+)
 from weaviate._query.conditions import (
     METADATA,
     VALUE_KEYS,
@@ -56,14 +64,14 @@ class IndexedProperty(NamedTuple):
             return None
         definition = yield from server.definition(name)
         settings = properties_by_name(definition).get(name)
-        if settings is None or settings["dataType"][0] not in VALUE_KEYS:
+        if settings is None or data_type_of(settings) not in VALUE_KEYS:
             return None
-        return cls(name, settings["dataType"][0], settings, definition)
+        return cls(name, data_type_of(settings), settings, definition)
 
     @property
     def is_filterable(self) -> bool:
         """True if the property has a filterable index, which the server also uses for sorting."""
-        return self.settings.get("indexFilterable") is not False
+        return has_filterable_index(self.settings)
 
     @property
     def has_range_index(self) -> bool:
@@ -72,7 +80,7 @@ class IndexedProperty(NamedTuple):
         With that index, the server reads all matches of a range, and a wide range costs about as much as a narrow
         range.
         """
-        return bool(self.settings.get("indexRangeFilters"))
+        return has_range_index(self.settings)
 
     def with_value(self, server: LookUps) -> JsonObject | None:
         """Return a cheap filter for the objects that have a value, or None if no index supports such a filter.

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 from weaviate._compat.legacy_uuids import LegacyUuids
 from weaviate._core.arguments import get_valid_uuid
+from weaviate._core.definitions import data_type_of
 from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
 from weaviate.files.plan.content_uuids import ContentUuids
 from weaviate.files.plan.import_plan import ASSIGNED
@@ -162,7 +163,7 @@ def key_reader(plan: ImportPlan, column: str, kind: type, property_name: str | N
         return read
     known = plan.properties.get(property_name or "")
     nulls = {DATABASE_NULL.lower()} if plan.drops_database_null else set[str]()
-    if known and known["dataType"][0] not in TEXT_TYPES:
+    if known and data_type_of(known) not in TEXT_TYPES:
         nulls |= NULLS
     if nulls and str in kind.__mro__:
         return lambda text: None if is_blank(text) or text.strip().lower() in nulls else read(text)

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias, cast
 import orjson
 
 from weaviate._core.arguments import CANONICAL_UUID, PRIMITIVE_TYPES, beacon_of
-from weaviate._core.definitions import properties_by_name
+from weaviate._core.definitions import data_type_of, properties_by_name
 from weaviate.files.values.cell_formats import (
     LARGEST_INT,
     TooLargeError,
@@ -142,7 +142,7 @@ class NestedReader:
         self._notation = notation.inner
         self._is_file = is_file
         fields = properties_by_name(definition)
-        self._types: dict[str, str] = {name: item["dataType"][0] for name, item in fields.items()}
+        self._types: dict[str, str] = {name: data_type_of(item) for name, item in fields.items()}
         self._readers: dict[tuple[str, type], Reader | None] = {}
         self._nested = {
             name: NestedReader(item, notation, is_file=is_file) for name, item in fields.items() if has_fields(item)
@@ -173,7 +173,7 @@ class NestedReader:
 
 def has_fields(definition: JsonObject) -> bool:
     """Return True if a property has nested properties that are not text, so that their values may need conversion."""
-    return any(item["dataType"][0] not in TEXT_TYPES for item in definition.get("nestedProperties") or ())
+    return any(data_type_of(item) not in TEXT_TYPES for item in definition.get("nestedProperties") or ())
 
 
 def shortened(value: Any) -> str:
@@ -357,7 +357,7 @@ def fit_test(definition: JsonObject | None, *, keeps_digits: bool) -> Test:
     """
     if definition is None:
         return _FirstValue(keeps_digits=keeps_digits).fits
-    data_type: str = definition["dataType"][0]
+    data_type = data_type_of(definition)
     if data_type.endswith("[]"):
         return _list_test(definition | {"dataType": [data_type[:-2]]}, keeps_digits=keeps_digits)
     if data_type == "object":
@@ -377,7 +377,7 @@ def fit_test(definition: JsonObject | None, *, keeps_digits: bool) -> Test:
 
 def _list_test(item: JsonObject, *, keeps_digits: bool) -> Test:
     test = fit_test(item, keeps_digits=keeps_digits)
-    plain = {kind for kind in _JSON_TYPES if always_fits(kind, item["dataType"][0], keeps_digits=keeps_digits)}
+    plain = {kind for kind in _JSON_TYPES if always_fits(kind, data_type_of(item), keeps_digits=keeps_digits)}
 
     def fits(value: Any) -> bool:
         if value.__class__ is list or is_list_or_tuple(value):

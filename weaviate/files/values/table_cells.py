@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, cast
 from uuid import UUID
 
 from weaviate._core.arguments import PRIMITIVE_TYPES
-from weaviate._core.definitions import properties_by_name
+from weaviate._core.definitions import data_type_of, properties_by_name
 from weaviate._core.imports import optional_package
 from weaviate._core.objects import Base64, ColumnVector
 from weaviate.types import is_list_or_tuple, is_object
@@ -69,7 +69,7 @@ def example_of(kind: Any) -> Any:
 def fits_property(kind: Any, definition: JsonObject) -> bool:
     """Return True if the Arrow type `kind` matches the type that an export would write for the property."""
     types = arrow_module("pyarrow.types")
-    data_type: str = definition["dataType"][0]
+    data_type = data_type_of(definition)
     kind = kind.value_type if types.is_dictionary(kind) else kind
     example = example_of(kind)
     if types.is_null(kind):

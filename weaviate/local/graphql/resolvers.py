@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from graphql import FieldNode, FragmentSpreadNode, GraphQLInt, InlineFragmentNode, get_named_type
 
-from weaviate._core.definitions import is_reference
+from weaviate._core.definitions import data_type_of, is_reference
 from weaviate.connect.floats import shortest_float
 from weaviate.gql.server_schema import object_name
 from weaviate.local.objects.beacons import parse
@@ -130,7 +130,7 @@ class RowResolver:
         value = self.row.stored.properties.get(name)
         if value is None:
             return None
-        data_type: str = definition["dataType"][0]
+        data_type = data_type_of(definition)
         if data_type.startswith("int"):
             return _graphql_int(value)
         if data_type == "phoneNumber":

@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 from math import log1p, sqrt
 from typing import TYPE_CHECKING, Any, TypeAlias
 
+from weaviate._core.definitions import data_type_of
 from weaviate._core.objects import COMPARISONS
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import seconds_of
@@ -97,7 +98,7 @@ class Boosting:
         Raises `Refusal` unless the property has one of `data_types`.
         """
         name = function["property"]
-        data_type = self.collection.require_property(name)["dataType"][0]
+        data_type = data_type_of(self.collection.require_property(name))
         if data_type not in data_types:
             raise Refusal(f"this boost needs a property of type {' or '.join(data_types)}, '{name}' is {data_type}")
         self.read.add(name)

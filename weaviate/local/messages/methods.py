@@ -7,7 +7,7 @@ from math import nan
 from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import property_name_of
-from weaviate._core.definitions import is_reference
+from weaviate._core.definitions import base_type_of, data_type_of, is_reference
 from weaviate.connect.protobuf import decode, encode
 from weaviate.local.exchange import Refusal
 from weaviate.local.messages.batch_methods import answer_batch_delete, answer_batch_objects, answer_batch_references
@@ -80,9 +80,9 @@ def _figures_of(statistics: Statistics, asked: JsonObject) -> JsonObject:
     The kind comes from the property's data type in the schema, not from the request `asked`.
     """
     definition = statistics.definition
-    kind: str = "reference" if is_reference(definition) else definition["dataType"][0].removesuffix("[]")
+    kind = "reference" if is_reference(definition) else base_type_of(definition)
     if kind not in FIGURES:
-        raise Refusal(f"can't aggregate '{definition['name']}': its data type is {definition['dataType'][0]}")
+        raise Refusal(f"can't aggregate '{definition['name']}': its data type is {data_type_of(definition)}")
     names = [name for name in FIGURES[kind] if asked.get(name) or kind not in ("int", "number", "date")]
     figures = {name: statistics.figure(name) for name in names}
     figures["type"] = statistics.figure("type") if asked.get("type") else ""
@@ -102,7 +102,7 @@ def _grouped_by(collection: Collection, path: list[str], value: str) -> JsonObje
 
     Integers become floats, as on servers.
     """
-    match collection.properties[path[0]]["dataType"][0].removesuffix("[]"):
+    match base_type_of(collection.properties[path[0]]):
         case "int" | "number":
             return {"path": path, "number": float(value)}
         case "boolean":

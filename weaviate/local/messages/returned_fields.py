@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate._core.arguments import property_name_of
-from weaviate._core.definitions import is_reference
+from weaviate._core.definitions import data_type_of, is_reference
 from weaviate.local.exchange import Refusal
 from weaviate.local.messages.search_arguments import int64, linked_class, pack, vector_message
 from weaviate.local.objects.beacons import parse as parse_beacon
@@ -126,7 +126,7 @@ def all_values(definitions: Iterable[Mapping[str, Any]]) -> Chosen:
     return {
         each["name"]: _whole_value(each)
         for each in definitions
-        if not is_reference(each) and not each["dataType"][0].startswith("blob")
+        if not is_reference(each) and not data_type_of(each).startswith("blob")
     }
 
 
@@ -134,12 +134,12 @@ def _whole_value(definition: Mapping[str, Any]) -> tuple[str, Chosen]:
     """Select a whole property: return its data type and its nested properties. Raises `Refusal` for a reference."""
     if is_reference(definition):
         raise Refusal(f"property '{definition['name']}' is a reference: ask for it among the references")
-    return definition["dataType"][0], all_values(definition.get("nestedProperties", ()))
+    return data_type_of(definition), all_values(definition.get("nestedProperties", ()))
 
 
 def _part_of_value(definition: Mapping[str, Any], request: JsonObject) -> tuple[str, Chosen]:
     """Select the nested properties that `request` names. Unknown names are ignored, as on the server."""
-    data_type: str = definition["dataType"][0]
+    data_type = data_type_of(definition)
     if data_type not in NESTED:
         raise Refusal(f"property '{definition['name']}' has no nested properties: its data type is {data_type}")
     whole = set(map(property_name_of, request["primitiveProperties"]))

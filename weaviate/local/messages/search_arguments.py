@@ -7,7 +7,7 @@ from math import isfinite
 from typing import TYPE_CHECKING, Any, Literal
 
 from weaviate._core.arguments import property_name_of
-from weaviate._core.definitions import is_reference, measured_property
+from weaviate._core.definitions import base_type_of, is_reference, measured_property
 from weaviate.local.exchange import Refusal, lacking
 from weaviate.local.json_values import excerpt
 from weaviate.local.search.filters import BRANCHES, TIMES, definition_at, parse_path, value_key
@@ -236,7 +236,7 @@ def _data_type_at(path: Sequence[str], collection: Collection, store: Store) -> 
     if measured_property(name) is not None:
         return "int"
     definition = definition_at(path, name, collection, store)
-    return "int" if is_reference(definition) else str(definition["dataType"][0]).removesuffix("[]")
+    return "int" if is_reference(definition) else base_type_of(definition)
 
 
 def _compared_value(filters: JsonObject, data_type: str) -> JsonObject:

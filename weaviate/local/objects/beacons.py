@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 from urllib.parse import unquote, urlsplit
 
+from weaviate._core.definitions import data_type_of
 from weaviate.local.exchange import Refusal, invalid
 from weaviate.local.json_values import UUID
 
@@ -92,7 +93,7 @@ def classed(target: BeaconTarget, definition: Mapping[str, Any]) -> BeaconTarget
     # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/references.go#L29-L35
     if target.class_name or len(definition["dataType"]) > 1:
         return target
-    return BeaconTarget(target.host, definition["dataType"][0], target.id)
+    return BeaconTarget(target.host, data_type_of(definition), target.id)
 
 
 def require_target(store: Store, beacon: str, definition: Mapping[str, Any], tenant: str) -> dict[str, str]:

@@ -14,6 +14,7 @@ from hashlib import sha256
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.definitions import data_type_of
 from weaviate.connect.floats import json_number, shortest_float
 from weaviate.local.exchange import Refusal, lacking
 from weaviate.local.json_values import excerpt, parse_uuid
@@ -167,7 +168,7 @@ CONVERTERS: Mapping[str, Callable[[Any, str], Any]] = {
 
 def convert_value(value: Any, definition: Mapping[str, Any], place: str) -> Any:
     """Validate a property value, and return its stored form. Handles all data types except cross-references."""
-    data_type: str = definition["dataType"][0]
+    data_type = data_type_of(definition)
     base = data_type.removesuffix("[]")
 
     def convert(each: Any) -> Any:

@@ -7,7 +7,7 @@ import unicodedata
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import property_name_of
-from weaviate._core.definitions import STOPWORDS, omit
+from weaviate._core.definitions import STOPWORDS, data_type_of, omit
 from weaviate.local.exchange import Refusal, invalid, lacking
 from weaviate.local.json_values import check_unchanged, excerpt, mapping, objects, sequence
 
@@ -175,7 +175,7 @@ def _check_data_type(data_type: list[str], path: str, class_exists: Callable[[st
 
 def _complete_indexes(definition: Definition, body: Mapping[str, Any], path: str) -> None:
     """Validate the index flags in `body`, such as `indexFilterable`, and set them or their defaults in `definition`."""
-    data_type = definition["dataType"][0]
+    data_type = data_type_of(definition)
     inverted = body.get("indexInverted")
     if inverted is not None and any(body.get(flag) is not None for flag in FLAGS):
         raise Refusal(f"property '{path}': indexInverted is deprecated, and can't be used with {', '.join(FLAGS)}")
@@ -191,7 +191,7 @@ def _complete_indexes(definition: Definition, body: Mapping[str, Any], path: str
 def _complete_tokenization(definition: Definition, body: Mapping[str, Any], path: str) -> None:
     """Set the tokenization in `definition`. The old type `string` becomes `text` with the equivalent tokenization."""
     given: str = body.get("tokenization") or ""
-    data_type: str = definition["dataType"][0]
+    data_type = data_type_of(definition)
     if given in ASIAN_TOKENIZATIONS:
         raise Refusal(lacking(f"the tokenization '{given}'"))
     if data_type in STRING and given in ("", "word", "field"):

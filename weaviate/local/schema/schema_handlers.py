@@ -6,6 +6,7 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import property_name_of
+from weaviate._core.definitions import data_type_of
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
 from weaviate.local.exchange import LocalResponse, Refusal, ServerError, invalid, or_404, schema_refused
 from weaviate.local.json_values import mapping, objects
@@ -131,7 +132,7 @@ def tokenize_property(server: ServerState, request: LocalRequest) -> LocalRespon
     collection = _find_class(server, request)
     definition = or_404(collection.properties.get(property_name_of(request.path["propertyName"])))
     if "tokenization" not in definition:
-        raise Refusal(f"property '{definition['name']}' has no tokens: its data type is {definition['dataType'][0]}")
+        raise Refusal(f"property '{definition['name']}' has no tokens: its data type is {data_type_of(definition)}")
     return _show_tokens(request, definition, collection.document["invertedIndexConfig"])
 
 

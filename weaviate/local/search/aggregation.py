@@ -8,7 +8,7 @@ from statistics import median, multimode
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import is_reference
+from weaviate._core.definitions import data_type_of, has_filterable_index, is_reference
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import value_text
 from weaviate.local.objects.property_values import date_text, nanoseconds
@@ -67,10 +67,10 @@ def _check_property(collection: Collection, name: str, *, indexed: bool) -> None
     definition = collection.properties.get(name)
     if definition is None:
         return
-    data_type: str = definition["dataType"][0]
+    data_type = data_type_of(definition)
     if data_type.startswith("blob"):
         raise Refusal(f"can't aggregate '{name}': its data type is blob")
-    if indexed and not definition["indexFilterable"] and data_type in ("int", "number", "boolean", "date"):
+    if indexed and not has_filterable_index(definition) and data_type in ("int", "number", "boolean", "date"):
         raise Refusal(f"can't aggregate '{name}': set indexFilterable of the property to true")
 
 
@@ -156,14 +156,14 @@ def _grouped(
     if len(path) > 1:
         raise Refusal("can't group by properties of references")
     definition = collection.properties.get(path[0])
-    if definition is None or definition["dataType"][0] in ("geoCoordinates", "phoneNumber", "object[]"):
+    if definition is None or data_type_of(definition) in ("geoCoordinates", "phoneNumber", "object[]"):
         return []
     groups: dict[str, list[StoredObject]] = {}
     for stored in objects:
         value = stored.properties.get(path[0])
         if value is None:
             continue
-        if definition["dataType"][0] == "object":
+        if data_type_of(definition) == "object":
             raise Refusal(f"can't group by '{path[0]}': its data type is object")
         items = [each["beacon"] for each in value] if is_reference(definition) else value
         for text in dict.fromkeys(map(value_text, items if is_list(items) else [items])):
@@ -201,7 +201,7 @@ class Statistics:
 
     def figure(self, name: str, limit: int | None = None) -> Any:
         """Return the statistic `name`, such as "mean" or "count". `limit` applies only to `topOccurrences`."""
-        data_type: str = self.definition["dataType"][0]
+        data_type = data_type_of(self.definition)
         if is_reference(self.definition):
             return "cref" if name == "type" else list(self.definition["dataType"])
         if name == "count":

@@ -9,7 +9,15 @@ from functools import reduce
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import is_reference, measured_property
+from weaviate._core.definitions import (
+    base_type_of,
+    data_type_of,
+    has_filterable_index,
+    has_range_index,
+    has_searchable_index,
+    is_reference,
+    measured_property,
+)
 from weaviate._core.objects import COMPARISONS, RANGES, meters_between
 from weaviate._core.tokenization import Analyzer, like_pattern
 from weaviate.local.exchange import Refusal
@@ -135,14 +143,14 @@ def definition_at(path: Sequence[str], element: str, collection: Collection, sto
         raise Refusal(f"class '{path[-2]}' does not exist")
     name = re.split(r"[.\[]", element, maxsplit=1)[0]
     definition = target.require_property(name)
-    if definition["dataType"][0] in NESTED:
+    if data_type_of(definition) in NESTED:
         raise Refusal(f"'{name}' is an object property: filters can't use it")
     return definition
 
 
 def _check_kind(clause: WhereClause, definition: Mapping[str, Any]) -> None:
     """Raise `Refusal` if the type of a filter's value does not match the property's data type."""
-    name, data_type = definition["name"], definition["dataType"][0]
+    name, data_type = definition["name"], data_type_of(definition)
     if is_reference(definition):
         if clause.kind != "int":
             raise Refusal(
@@ -197,7 +205,7 @@ class Evaluation:
             (clause,) = clause.operands
         if clause.operator not in {*RANGES, "Like"} or len(clause.path) != 1:
             return None
-        if self.collection.properties.get(clause.path[0], {}).get("indexRangeFilters"):
+        if has_range_index(self.collection.properties.get(clause.path[0], {})):
             return None
         limited = copy(self)
         limited._enough = limit
@@ -295,7 +303,7 @@ class Evaluation:
     def note_blank_texts(self, definition: Mapping[str, Any]) -> None:
         """Record a `BLANK_TEXT` warning for a filter that reads the keyword index of a property with a blank text."""
         name = definition["name"]
-        is_exposed = definition["indexSearchable"] and definition["tokenization"] == "field"
+        is_exposed = has_searchable_index(definition) and definition["tokenization"] == "field"
         if is_exposed and self.partition.text_index(name, Analyzer.of(definition)).blanks:
             self.store.note_fault(server_faults.BLANK_TEXT, self.collection.name, name)
 
@@ -350,9 +358,9 @@ class Evaluation:
 
     def matching(self, clause: WhereClause, definition: Mapping[str, Any]) -> set[int]:
         """Return the documents that match a condition on the value of a property that is not a cross-reference."""
-        name, data_type = definition["name"], definition["dataType"][0]
+        name, data_type = definition["name"], data_type_of(definition)
         if data_type == "geoCoordinates":
-            if not definition["indexFilterable"]:
+            if not has_filterable_index(definition):
                 raise _missing_index(name)
             found = self.nearby(name, clause.value)
             if found and not self.has_geo_index:
@@ -368,11 +376,12 @@ class Evaluation:
         found = self.compared(clause, self.value_index(definition), terms)
         if base == "date":
             self.note_far_dates(clause, self.value_index(definition), terms[0], found)
-        if clause.operator in {*RANGES, "Like"} and not definition["indexFilterable"] and name in self.partition.left:
+        is_filterable = has_filterable_index(definition)
+        if clause.operator in {*RANGES, "Like"} and not is_filterable and name in self.partition.left:
             self.store.note_fault(server_faults.OLD_WORDS, name)
-        if found and not definition["indexFilterable"]:
+        if found and not is_filterable:
             self.note_blank_texts(definition)
-        if clause.operator == "NotEqual" and not definition["indexFilterable"] and not definition["indexSearchable"]:
+        if clause.operator == "NotEqual" and not is_filterable and not has_searchable_index(definition):
             # The range index does not contain objects without a value.
             return {document for document in found if name in self.partition.documents[document].properties}
         return found
@@ -457,7 +466,7 @@ class Evaluation:
 
     def value_index(self, definition: Mapping[str, Any]) -> TermIndex:
         """Return the inverted index of a property's values, or of its tokens for text. It is built on first use."""
-        name, base = definition["name"], definition["dataType"][0].removesuffix("[]")
+        name, base = definition["name"], base_type_of(definition)
         split: Callable[[Any], Iterable[Term]] = lambda value: (value,)  # noqa: E731 - one of four
         if base == "text":
             split = Analyzer.of(definition).tokens
@@ -480,13 +489,13 @@ class Evaluation:
         if not self.settings.get("indexNullState"):
             raise _missing_index(name, "invertedIndexConfig.indexNullState")
         _check_indexed(definition)
-        if definition["dataType"][0] in ("geoCoordinates", "phoneNumber", "blob"):
+        if data_type_of(definition) in ("geoCoordinates", "phoneNumber", "blob"):
             return self.partition.index(f"null {name}", lambda _stored: ())
         return self.partition.index(f"null {name}", lambda stored: (stored.properties.get(name) in (None, "", []),))
 
     def length_index(self, definition: Mapping[str, Any]) -> TermIndex:
         """Return the index for `len(...)` filters on a property. Missing values have length 0 if nulls are indexed."""
-        name, data_type = definition["name"], definition["dataType"][0]
+        name, data_type = definition["name"], data_type_of(definition)
         if not self.settings.get("indexPropertyLength"):
             raise _missing_index(f"len({name})", "invertedIndexConfig.indexPropertyLength")
         _check_indexed(definition)

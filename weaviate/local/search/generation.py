@@ -7,7 +7,7 @@ from dataclasses import replace
 from math import isfinite
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
-from weaviate._core.definitions import is_reference
+from weaviate._core.definitions import data_type_of, is_reference
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import json_text, value_text
 from weaviate.local.modules import require_function
@@ -86,7 +86,7 @@ def _property_texts(row: Row, chosen: Sequence[str] = ()) -> dict[str, str]:
         for name, value in row.stored.properties.items()
         if (not chosen or name in chosen)
         and not is_reference(definitions[name])
-        and not definitions[name]["dataType"][0].startswith("blob")
+        and not data_type_of(definitions[name]).startswith("blob")
     }
 
 

@@ -7,7 +7,7 @@ from math import sqrt
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import is_reference
+from weaviate._core.definitions import data_type_of, is_reference
 from weaviate._query.workarounds.search_groups import grouped, is_grouped_by_server
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import json_text, sequence, value_text
@@ -166,7 +166,7 @@ def _merged_row(cluster: Sequence[Row]) -> Row:
 
 def _merged_value(definition: Mapping[str, Any], values: Sequence[Any]) -> Any:
     """Merge the values that a cluster's rows have for a property. Returns None if the data type can't be merged."""
-    data_type: str = definition["dataType"][0]
+    data_type = data_type_of(definition)
     if not values:
         return None
     if is_reference(definition):

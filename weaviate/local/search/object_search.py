@@ -8,7 +8,7 @@ from heapq import nsmallest
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import is_reference
+from weaviate._core.definitions import data_type_of, has_filterable_index, is_reference
 from weaviate._query.conditions import property_of
 from weaviate._query.workarounds.search_groups import is_grouped_by_server
 from weaviate.local.exchange import Refusal
@@ -171,8 +171,10 @@ class ObjectSearch:
         if len(self.sort_keys) != 1 or len(objects(self.arguments["sort"])) != 1 or self.allowed is None:
             return
         (key,) = self.sort_keys
-        definition = self.collection.properties.get(key.name, {})
-        if not definition.get("indexFilterable") or definition["dataType"][0] not in ("int", "number", "date"):
+        definition = self.collection.properties.get(key.name)
+        if definition is None or not has_filterable_index(definition):
+            return
+        if data_type_of(definition) not in ("int", "number", "date"):
             return
         # The server reads the index if that costs less than reading the objects:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/query_planner.go

@@ -8,7 +8,7 @@ from itertools import islice, takewhile
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate._core.definitions import is_reference
+from weaviate._core.definitions import base_type_of, data_type_of, is_reference
 from weaviate._core.tokenization import lower_case
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import excerpt, parse_uuid
@@ -62,9 +62,9 @@ def _key_of(collection: Collection, path: Sequence[str]) -> Callable[[StoredObje
     if name in METADATA:
         return METADATA[name]
     definition = collection.require_property(name)
-    base = definition["dataType"][0].removesuffix("[]")
+    base = base_type_of(definition)
     if is_reference(definition) or base == "uuid":
-        raise Refusal(f"can't sort by '{name}': its data type is {definition['dataType'][0]}")
+        raise Refusal(f"can't sort by '{name}': its data type is {data_type_of(definition)}")
     return None if base == "object" else _key_of_values(name, COMPARED.get(base, lambda value: value))
 
 
@@ -130,7 +130,7 @@ LAST_SECOND = "9999-12-31T23:59:59Z"
 def scan_for(definition: Mapping[str, Any] | None) -> Scan:
     """Return the fastest version of `Split.scan` for a property's data type. `definition` is None for metadata."""
     scans = {"int": _numbers, "number": _numbers, "boolean": _numbers, "text": _texts, "date": _dates}
-    scan = None if definition is None else scans.get(definition["dataType"][0])
+    scan = None if definition is None else scans.get(data_type_of(definition))
     return Split.scan if scan is None else partial(_property, scan)
 
 

@@ -8,7 +8,14 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import has_tenants, is_multi_vector, is_reference, properties_by_name
+from weaviate._core.definitions import (
+    data_type_of,
+    has_searchable_index,
+    has_tenants,
+    is_multi_vector,
+    is_reference,
+    properties_by_name,
+)
 from weaviate._core.tokenization import Analyzer, stopwords_of
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import mapping
@@ -103,7 +110,7 @@ class Collection:
     @cached_property
     def searchable(self) -> dict[str, dict[str, Any]]:
         """The definitions of the properties that are indexed for keyword search, by name."""
-        return {name: each for name, each in self.properties.items() if each["indexSearchable"]}
+        return {name: each for name, each in self.properties.items() if has_searchable_index(each)}
 
     def stopwords(self, name: str) -> frozenset[str]:
         """Return the stopwords of a text property. The set is empty unless its tokenization is `word`."""
@@ -114,7 +121,7 @@ class Collection:
     @cached_property
     def geo_properties(self) -> list[str]:
         """The names of the properties with coordinates."""
-        return [name for name, each in self.properties.items() if each["dataType"][0] == "geoCoordinates"]
+        return [name for name, each in self.properties.items() if data_type_of(each) == "geoCoordinates"]
 
     @cached_property
     def references(self) -> list[str]:

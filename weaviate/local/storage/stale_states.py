@@ -9,6 +9,7 @@ from collections import Counter
 from functools import partial
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 
+from weaviate._core.definitions import data_type_of
 from weaviate._core.tokenization import Analyzer
 from weaviate.local.storage.partition import tokens_of
 
@@ -33,7 +34,7 @@ def follow_write(collection: Collection, partition: Partition, old: StoredObject
     for index in filter(settings.get, _STATE_INDEXES):
         entries_of = partial(_entries_of, index, has_null_index=bool(settings.get("indexNullState")))
         for name, item in collection.properties.items():
-            data_type = item["dataType"][0]
+            data_type = data_type_of(item)
             if (data_type == "text" or data_type.endswith("[]")) and not name.startswith("_"):
                 wrong = partition.stale_states.setdefault((index, name), {})
                 _follow_property(wrong, entries_of, item, old, new)
@@ -75,7 +76,7 @@ def _entries_of(index: StateIndex, value: Any, *, has_null_index: bool) -> set[i
 
 
 def _have_same_tokens(item: Mapping[str, Any], before: Any, after: Any) -> bool:
-    if item["dataType"][0].startswith("text"):
+    if data_type_of(item).startswith("text"):
         analyzer = Analyzer.of(item)
         return Counter(tokens_of(before, analyzer)) == Counter(tokens_of(after, analyzer))
     return set(map(str, before or ())) == set(map(str, after or ()))
