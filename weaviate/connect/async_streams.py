@@ -45,12 +45,19 @@ class AsyncBackend(httpcore2.AsyncNetworkBackend):
     async def connect_tcp(self, host: str, port: int, *_: Any, **__: Any) -> _AsyncStream:
         """Open a TCP connection, and return its stream. Raises `httpcore2.ConnectTimeout` on a timeout."""
         stream = _AsyncStream(self.exchange)
-        loop, started = asyncio.get_running_loop(), time.monotonic()
-        async with _connecting(self.exchange):
-            if parse_address(host):
+        loop = asyncio.get_running_loop()
+        addresses = None
+        if not parse_address(host):
+            # As in a blocking socket, the connect timeout starts after the name lookup. A resolver needs five seconds
+            # if its first name server is down.
+            async with _connecting(self.exchange.deadline.remaining()):
+                addresses = await loop.getaddrinfo(host, port, type=socket.SOCK_STREAM)
+        started = time.monotonic()
+        async with _connecting(self.exchange.connect_timeout()):
+            if addresses is None:
                 await loop.create_connection(lambda: stream, host, port)
             else:
-                await loop.create_connection(lambda: stream, sock=await _connect_to_any(host, port))
+                await loop.create_connection(lambda: stream, sock=await _connect_to_any(deque(addresses)))
         self.exchange.round_trip = time.monotonic() - started
         self.stream = stream
         return stream
@@ -168,7 +175,7 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
 
     async def start_tls(self, ssl_context: SSLContext, server_hostname: str | None = None, *_: Any, **__: Any) -> Any:
         start = asyncio.get_running_loop().start_tls
-        async with _connecting(self._exchange):
+        async with _connecting(self._exchange.connect_timeout()):
             transport = await start(self._transport, self, ssl_context, server_hostname=server_hostname)
         self._below_tls.append(self._transport)
         self._transport = cast("asyncio.Transport", transport)
@@ -202,9 +209,8 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
         self._wake()
 
 
-async def _connect_to_any(host: str, port: int) -> socket.socket:
+async def _connect_to_any(addresses: deque[Any]) -> socket.socket:
     """Return a socket to the address of a host that answers first. uvloop lacks asyncio's `happy_eyeballs_delay`."""
-    addresses = deque(await asyncio.get_running_loop().getaddrinfo(host, port, type=socket.SOCK_STREAM))
     attempts: set[asyncio.Task[socket.socket]] = set()
     errors: list[str] = []
     try:
@@ -248,9 +254,9 @@ def _poller(descriptor: int) -> Callable[[], object]:
 
 
 @asynccontextmanager
-async def _connecting(exchange: Exchange) -> AsyncGenerator[None]:
+async def _connecting(seconds: float | None) -> AsyncGenerator[None]:
     try:
-        async with asyncio.timeout(exchange.connect_timeout()):
+        async with asyncio.timeout(seconds):
             yield
     except TimeoutError as error:
         raise httpcore2.ConnectTimeout(str(error)) from error

@@ -151,11 +151,9 @@ def _select_proxy(proxies: Mapping[str, str | None], server: ServerUrl) -> str |
     return next((proxies[key] for key in keys if key in proxies), None)
 
 
-def default_headers(server: ServerUrl) -> dict[str, str]:
-    """Return the headers that an HTTP client sends unasked. Firewalls reject requests that lack the first two."""
-    headers: dict[str, str] = dict([USER_AGENT, ("accept", "*/*")])
-    # On loopback, compressing takes longer than sending.
-    return headers if is_loopback(server) else headers | {"accept-encoding": "gzip"}
+def default_headers() -> dict[str, str]:
+    """Return the headers that an HTTP client sends unasked. Firewalls reject requests that lack them."""
+    return dict([USER_AGENT, ("accept", "*/*")])
 
 
 def parse_address(host: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:

@@ -86,7 +86,7 @@ class _UserTransport:
         return sys.modules[self._library].Request(
             request.method,
             f"{self._url}{request.target}",
-            headers=default_headers(self._url) | dict(request.headers),  # the last value of a name counts
+            headers=default_headers() | dict(request.headers),  # the last value of a name counts
             content=request.content,
             extensions={"timeout": timeout},
         )

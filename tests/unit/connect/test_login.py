@@ -613,7 +613,7 @@ def test_a_form_is_sent_with_nothing_else():
     sent = world.requests[-1]
     assert sent.headers["accept"] == "application/json"
     assert sent.headers["content-type"] == "application/x-www-form-urlencoded"
-    assert set(sent.headers) == {"host", "accept", "accept-encoding", "user-agent", "content-type", "content-length"}
+    assert set(sent.headers) == {"host", "accept", "user-agent", "content-type", "content-length"}
 
 
 class TestWithoutAnyScope:

@@ -110,6 +110,39 @@ def test_the_next_address_of_a_host_is_tried(connect, first, monkeypatch):
     assert paths(server) == ["ready", "meta"]
 
 
+def slow_down_name_lookups(patch, seconds):
+    resolve = socket.getaddrinfo
+
+    def resolve_slowly(_host, *rest, **options):
+        time.sleep(seconds)
+        return resolve("127.0.0.1", *rest, **options)
+
+    patch.setattr(socket, "getaddrinfo", resolve_slowly)
+
+
+@both_clients
+@pytest.mark.stress
+def test_a_name_lookup_may_take_longer_than_the_connect_timeout(connect, monkeypatch):
+    with Loopback(like_weaviate) as server, monkeypatch.context() as patch:
+        slow_down_name_lookups(patch, 5)
+
+        connect(f"http://localhost:{server.port}", KEY)
+
+    assert paths(server) == ["ready", "meta"]
+
+
+@both_clients
+def test_a_name_lookup_counts_toward_the_total_timeout(connect, monkeypatch):
+    config = weaviate.Config(total_timeout=0.1)
+    with Loopback(like_weaviate) as server, monkeypatch.context() as patch:
+        slow_down_name_lookups(patch, 0.2)
+
+        with pytest.raises(WeaviateTimeoutError):
+            connect(f"http://localhost:{server.port}", KEY, startup_period=None, additional_config=config)
+
+    assert paths(server) == []
+
+
 @pytest.mark.stress
 @pytest.mark.parametrize("last_error", [TimeoutError, ConnectionRefusedError])
 def test_an_address_that_needs_two_seconds_gets_them(last_error, monkeypatch):

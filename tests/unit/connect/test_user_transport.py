@@ -194,6 +194,22 @@ def test_requests_name_this_client_unless_the_program_names_itself(connect):
     assert names == [f"weaviate-typed/{__version__}", "shop/1"]
 
 
+def test_a_transport_of_the_user_gets_compressed_responses_only_if_the_program_asks_for_them(library):
+    asked = []
+
+    def gateway(request):
+        asked.append(request.headers.get("accept-encoding"))
+        return library.Response(200, json={})
+
+    options = {"transport": library.MockTransport(gateway), "startup_period": None}
+    key = weaviate.AuthApiKey("key")
+
+    weaviate.Client("https://weaviate.test", key, **options)
+    weaviate.Client("https://weaviate.test", key, additional_headers={"Accept-Encoding": "gzip"}, **options)
+
+    assert asked == [None, "gzip"]
+
+
 def test_a_class_of_the_user_that_forwards_requests_gets_the_user_agent():
     class Forwarding(ScriptedTransport):
         only_forwards = True
