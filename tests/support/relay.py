@@ -1,11 +1,11 @@
-"""A slow link to a port on loopback: delay, bandwidth and TLS, as on the way to a server in a cloud.
+"""A slow link to a port on loopback: delay, bandwidth, slow start and TLS, as on the way to a server in a cloud.
 
     with Relay(server.url, round_trip=0.3, up=2e6, tls=True) as relay:
         weaviate.Client(relay.url, verify=AUTHORITY).get_meta()
         print(relay.connections, relay.bytes_up, relay.bytes_down)
 
 The kernel still accepts a connection and acknowledges bytes at once. So the round trip of TCP's handshake delays the
-first bytes, not `connect()`, and there is no slow start and no loss.
+first bytes, not `connect()`, and `_Window` stands in for TCP's congestion window. There is no loss.
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ import asyncio
 import socket
 import threading
 import time
+from collections import deque
 from concurrent.futures import Future
 from contextlib import closing, suppress
 from functools import partial
@@ -37,6 +38,11 @@ _BUFFER = 16 * 1024
 _LARGEST_PIECE = 256 * 1024
 _PIECE_SECONDS = 0.02
 _PIECES_IN_FLIGHT = 256
+_FIRST_WINDOW = 10 * _PACKET
+_LARGEST_WINDOW = 3 * 2**20
+"""What the largest default send buffer of Linux can keep in flight."""
+_LEAST_VARIANCE = 0.2
+"""The seconds that Linux adds to a steady round trip for its retransmission timeout."""
 
 
 class Relay:
@@ -161,13 +167,64 @@ class _Direction:
             taking.cancel()
 
     async def _take(self, reader: StreamReader, in_flight: asyncio.Queue[tuple[float, bytes]]) -> None:
-        while data := await _read(reader, self._piece):
-            self.carried += len(data)
-            start = max(self._free_at, time.monotonic())
-            self._free_at = start + (len(data) * 8 / self.rate if self.rate else 0)
-            await in_flight.put((self._free_at + self._delay, data))
-            await asyncio.sleep(start - time.monotonic())
+        window = _Window(2 * self._delay)
+        while unsent := await _read(reader, self._piece):
+            while unsent:
+                room = await window.room()
+                data, unsent = unsent[:room], unsent[room:]
+                self.carried += len(data)
+                start = max(self._free_at, time.monotonic())
+                self._free_at = start + (len(data) * 8 / self.rate if self.rate else 0)
+                window.add(len(data), self._free_at)
+                await in_flight.put((self._free_at + self._delay, data))
+                await asyncio.sleep(start - time.monotonic())
         await in_flight.put((time.monotonic() + self._delay, b""))
+
+
+class _Window:
+    """The congestion window of one connection in one direction: the bytes that may be unacknowledged.
+
+    As in Linux, it starts at ten packets, and doubles with each round trip in which the sender fills it. It halves for
+    each retransmission timeout in which nothing is sent (RFC 2861).
+    """
+
+    def __init__(self, round_trip: float) -> None:
+        self._round_trip = round_trip
+        self._size = _FIRST_WINDOW
+        self._acknowledgments: deque[tuple[float, int]] = deque()
+        self._unacknowledged = 0
+        self._most_used = 0
+        self._sent_at = time.monotonic()
+
+    async def room(self) -> int:
+        """Wait until the sender may send, and return how many bytes."""
+        if not self._round_trip:
+            return _LARGEST_WINDOW
+        self._take_acknowledgments()
+        if not self._unacknowledged:
+            timeouts = int((time.monotonic() - self._sent_at) / (self._round_trip + _LEAST_VARIANCE))
+            self._size = max(_FIRST_WINDOW, self._size >> timeouts)
+            self._most_used = 0
+        while self._unacknowledged >= self._size:
+            arrival, _ = self._acknowledgments[0]
+            await asyncio.sleep(arrival - time.monotonic())
+            self._take_acknowledgments()
+        return self._size - self._unacknowledged
+
+    def add(self, size: int, sent_at: float) -> None:
+        """Record bytes whose last one enters the link at `sent_at`."""
+        self._take_acknowledgments()
+        self._acknowledgments.append((sent_at + self._round_trip, size))
+        self._unacknowledged += size
+        self._most_used = max(self._most_used, self._unacknowledged)
+        self._sent_at = sent_at
+
+    def _take_acknowledgments(self) -> None:
+        while self._acknowledgments and self._acknowledgments[0][0] <= time.monotonic():
+            _, size = self._acknowledgments.popleft()
+            self._unacknowledged -= size
+            grown = min(self._size + size, 2 * self._most_used, _LARGEST_WINDOW)
+            self._size = max(self._size, grown)
 
 
 class _ServerSide:

@@ -46,6 +46,37 @@ def test_connections_share_the_bandwidth(direction):
         assert [relay.bytes_up, relay.bytes_down] == pytest.approx([100_000] * 2, abs=500)
 
 
+def round_trips(connection, body, round_trip):
+    start = time.monotonic()
+    post(connection, body)
+    return (time.monotonic() - start) / round_trip
+
+
+@pytest.mark.parametrize(("request_size", "response_size"), [(200_000, 0), (0, 200_000)], ids=["up", "down"])
+def test_a_new_connection_needs_four_round_trips_for_200_kilobytes(request_size, response_size):
+    with (
+        Loopback(respond(bytes(response_size))) as server,
+        Relay(server.url, round_trip=0.03) as relay,
+        closing(HTTPConnection("127.0.0.1", relay.port)) as connection,
+    ):
+        assert round_trips(connection, bytes(request_size), 0.03) > 1 + 3.5  # after the handshake
+
+
+@pytest.mark.stress
+def test_the_window_stays_open_while_it_is_used_and_closes_when_it_is_idle():
+    body = bytes(200_000)
+    with (
+        Loopback() as server,
+        Relay(server.url, round_trip=0.2) as relay,
+        closing(HTTPConnection("127.0.0.1", relay.port)) as connection,
+    ):
+        busy = [round_trips(connection, body, 0.2) for _ in range(6)]
+        time.sleep(2.5)
+        after_pause = round_trips(connection, body, 0.2)
+
+    assert min(busy) < 3.5 < after_pause
+
+
 def test_a_fast_sender_has_to_wait():
     def send_for_long(sender):
         for _ in range(500):
