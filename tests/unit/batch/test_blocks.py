@@ -235,6 +235,22 @@ def test_of_two_objects_with_one_uuid_the_later_one_stays(server, batch, anna, b
     assert server.objects["Article", None, ID]["properties"] == {"by": "ben"}
 
 
+def test_a_block_waits_for_the_second_version_of_an_object_whose_first_one_is_gone(server, batch, anna, ben):
+    other = "00000000-0000-0000-0000-000000000001"
+    anna.begin(batch, batch_size=None, dynamic=False)
+    anna(batch.add_data_object, {"by": "anna, first"}, "Article", ID)
+    anna(batch.add_data_object, {"by": "anna, second"}, "Article", ID)
+    ben.begin(batch)
+    ben(batch.add_data_object, {"by": "ben"}, "Article", other)
+    anna(batch.pop_object, 0)
+
+    ben(batch.add_data_object, {"by": "ben"}, "Article", ID)
+    ben.end()
+    anna.end()
+
+    assert server.objects["Article", None, ID]["properties"] == {"by": "ben"}
+
+
 def test_a_block_may_end_in_another_context_as_dependencies_of_fastapi_do(batch, anna, ben):
     @contextmanager
     def dependency():

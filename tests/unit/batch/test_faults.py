@@ -3,6 +3,7 @@
 import asyncio
 import math
 import threading
+from collections import deque
 
 import pytest
 
@@ -359,13 +360,72 @@ def test_the_late_write_of_an_object_does_not_replace_a_later_one(server, make_b
     assert (server.objects["Article", None, IDS[0]]["properties"], len(server.batches)) == ({"n": 2}, 4)
 
 
-def test_nothing_is_checked_later_if_the_request_that_timed_out_was_stored(make_batch, clock):
-    batch = make_batch(FaultServer("timeout stored"))
+def test_a_late_write_is_expected_even_if_its_objects_were_stored_before(server, make_batch, clock):
+    batch = make_batch(server)
     add(batch, *IDS[:2])
+    batch.flush()
+    stall(server, clock, 25)
+    add(batch, *IDS[:2])
+    batch.flush()
+
+    add(batch, IDS[0], n=2)
+    refer(batch, IDS[1], IDS[0])
+    batch.flush()
+    clock.sleep(60)
+    server.before_lookup(None)
+
+    assert (server.objects["Article", None, IDS[0]]["properties"], server.references.total()) == ({"n": 2}, 1)
+
+
+def test_a_late_write_that_lands_while_a_response_is_on_its_way_is_noticed(server, make_batch, clock, monkeypatch):
+    batch = make_batch(server)
+    stall(server, clock, 25)
+    add(batch, IDS[0], n=1)
+    batch.flush()
+    send = server.send
+
+    def respond_slowly(request, deadline):
+        monkeypatch.undo()
+        response = send(request, deadline)
+        clock.sleep(40)
+        server.before_lookup(None)
+        return response
+
+    monkeypatch.setattr(server, "send", respond_slowly)
+    add(batch, IDS[0], n=2)
+    batch.flush()
+
+    assert server.objects["Article", None, IDS[0]]["properties"] == {"n": 2}
+
+
+def test_a_late_copy_of_a_reference_is_reported_if_the_response_to_its_retry_was_lost(server, make_batch, clock):
+    batch = make_batch(server)
+    add(batch, *IDS[:2])
+    batch.flush()
+    stall(server, clock, 30)
+    pass_time = server.before_lookup
+
+    def lose_next_response(uuid):
+        pass_time(uuid)
+        server.plan = deque(["reset stored"])
+
+    server.before_lookup = lose_next_response
     refer(batch, IDS[0], IDS[1])
     batch.flush()
 
-    assert (len(clock.slept), batch.snapshot().stored) == (1, 3)
+    assert (server.references.total(), [item.stored for item in batch.failed_references]) == (2, [None])
+
+
+def test_other_objects_do_not_wait_for_a_late_write(make_batch, clock):
+    batch = make_batch(FaultServer("timeout stored"))
+    add(batch, *IDS[:2])
+    batch.flush()
+
+    add(batch, IDS[2])
+    refer(batch, IDS[2], IDS[0])
+    batch.flush()
+
+    assert (len(clock.slept), batch.snapshot().stored) == (1, 4)
 
 
 def test_look_ups_take_one_read_timeout_at_most(make_batch, clock):
