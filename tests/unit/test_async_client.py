@@ -132,7 +132,7 @@ def test_an_import_reads_its_file_in_another_thread(tmp_path, monkeypatch):
     assert threads and threading.current_thread() not in threads
 
 
-@pytest.mark.parametrize("method", ["create", "create_class", "contains", "diff", "apply"])
+@pytest.mark.parametrize("method", ["create", "create_class", "contains", "ensure", "diff", "apply"])
 def test_a_schema_file_is_read_in_another_thread(tmp_path, monkeypatch, method):
     file, threads = tmp_path / "schema.json", []
     file.write_text('{"class": "Article"}' if method == "create_class" else '{"classes": [{"class": "Article"}]}')

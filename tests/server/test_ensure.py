@@ -1,0 +1,86 @@
+"""`schema.ensure` adds missing classes and properties, and changes nothing that exists."""
+
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+
+from tests.support.definitions import ONE, classes_like, stored, typed
+from tests.support.servers import wait_until_writable
+
+pytestmark = pytest.mark.filterwarnings("error:schema.ensure")
+
+OWN_VECTOR = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+
+
+def types(client, name):
+    return {item["name"]: item["dataType"][0] for item in client.schema.get(name)["properties"]}
+
+
+def nested(**kinds):
+    return {"name": "details", "dataType": ["object"], "nestedProperties": typed(**kinds)}
+
+
+def test_workers_create_classes_that_refer_to_each_other_and_add_properties_at_once(client, name):
+    other = f"{name}Other"
+    first = [
+        {"class": name, "properties": typed(title="text", cites=name, by=other)},
+        {"class": other, "properties": typed(wrote=name)},
+    ]
+    later = {"class": other, "properties": typed(a="text", b="int")}
+
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(client.schema.ensure, [{"classes": first}] * 4))
+        list(pool.map(client.schema.ensure, [later] * 4))
+
+    assert types(client, name) == {"title": "text", "cites": name, "by": other}
+    assert types(client, other) == {"wrote": name, "a": "text", "b": "int"}
+    assert len(client.schema.get(other)["properties"]) == 3
+
+
+def test_other_differences_stay_and_are_named_in_one_warning(client, name):
+    old = {"class": name, "description": "Old", "properties": [*typed(words="text"), nested(isbn="text")]}
+    client.schema.ensure(old | {"vectorConfig": {"body": OWN_VECTOR}})
+    client.data_object.create({"words": "12"}, name, ONE)
+    before = client.schema.get(name)
+    wanted = {
+        "class": name,
+        "description": "New",
+        "properties": [*typed(words="int", title="text"), nested(isbn="text", pages="int")],
+        "vectorConfig": {"body": OWN_VECTOR, "heading": OWN_VECTOR},
+    }
+
+    with pytest.warns(UserWarning, match="schema.apply") as caught:
+        client.schema.ensure(wanted)
+
+    after = client.schema.get(name)
+    (warning,) = caught
+    for text in ["convert words from text to int", "add details.pages", "add the vector heading", "description"]:
+        assert text in str(warning.message)
+    assert after["properties"].pop()["name"] == "title"
+    assert (after, stored(client, name), classes_like(client, name)) == (before, {ONE: {"words": "12"}}, [name])
+
+
+def test_what_the_server_has_in_addition_is_no_difference(client, name):
+    properties = [*typed(title="text"), nested(isbn="text", pages="int")]
+    client.schema.ensure({"class": name, "properties": properties, "vectorConfig": {"a": OWN_VECTOR, "b": OWN_VECTOR}})
+    before = client.schema.get(name)
+
+    client.schema.ensure({"class": name, "properties": [nested(isbn="text")], "vectorConfig": {"a": OWN_VECTOR}})
+
+    assert client.schema.get(name) == before
+
+
+def test_an_old_worker_gets_a_renamed_property_back_empty_and_a_repeated_apply_moves_its_values(client, name):
+    old = {"class": name, "properties": typed(title="text")}
+    new = {"class": name, "properties": typed(headline="text")}
+    client.schema.ensure(old)
+    client.schema.apply(new, rename={f"{name}.title": "headline"})
+    wait_until_writable(client, name)
+
+    client.schema.ensure(old)
+    client.schema.ensure(new)
+
+    assert (types(client, name), len(classes_like(client, name))) == ({"headline": "text", "title": "text"}, 1)
+    client.data_object.create({"title": "Tides"}, name, ONE)
+    client.schema.apply(new, rename={f"{name}.title": "headline"})
+    assert stored(client, name) == {ONE: {"headline": "Tides"}}
