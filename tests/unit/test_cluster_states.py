@@ -107,6 +107,19 @@ def test_two_replicas_of_three_are_a_quorum(job):
     assert (JOBS[job](node.client, "QUORUM"), sum(node.clock.slept)) == (8, 0)
 
 
+class OutsideOfQuorum(Node):
+    """A stale node whose requests at QUORUM are answered by the two other replicas, which agree."""
+
+    def _repair(self, uuids):
+        if self.asked[-1].level == "ALL":
+            super()._repair(uuids)
+
+
+@pytest.mark.parametrize("job", ["iterate", "iterate where", "export"])
+def test_a_read_at_quorum_also_repairs_the_replica_outside_of_that_quorum(job):
+    assert JOBS[job](OutsideOfQuorum(3, leader=Node()).client, "QUORUM") == 8
+
+
 @pytest.mark.parametrize("status", [404, 500])
 def test_a_quorum_is_compared_while_the_server_lists_no_nodes(status):
     node = Node(3, leader=Node())
