@@ -475,6 +475,11 @@ class Update(Write):
     changes: Row
     """They include a new `mark`, so that each object that the update reaches is different afterward."""
 
+    def meant(self, contents: Contents) -> set[str]:
+        matches = super().meant(contents)
+        would_renew = hiding_date(contents.definition) == "_lastUpdateTimeUnix"
+        return matches - contents.expired if would_renew else matches
+
     def code(self, contents: Contents) -> str:
         return f"result = client.batch.update_objects(NAME, {self.changes}, where={self.where}, tenant=TENANT)"
 

@@ -1,7 +1,11 @@
-"""A typed write of one uuid takes an expired object for missing. A write by a filter reaches every stored match."""
+"""A typed write of one uuid takes an expired object for missing.
+
+A write by a filter reaches every stored match, except those that an update would bring back.
+"""
 
 import asyncio
 import time
+from contextlib import nullcontext
 from datetime import UTC, datetime, timedelta
 from email.utils import formatdate
 
@@ -25,6 +29,7 @@ pytestmark = pytest.mark.filterwarnings("error")
 
 ROOT = weaviate.AuthApiKey("root-key")
 STARTS = pytest.mark.parametrize("start", ["until", "_creationTimeUnix", "_lastUpdateTimeUnix"])
+NOT_RENEWED = pytest.mark.parametrize("start", ["until", "_creationTimeUnix"])
 
 
 class Network(httpx2.HTTPTransport):
@@ -387,7 +392,7 @@ def test_an_exact_delete_compares_the_texts_of_expired_objects(admin, start, whe
     assert stored(admin, memory, "n") == left
 
 
-@STARTS
+@NOT_RENEWED
 def test_a_key_for_one_tenant_reaches_expired_objects(admin, url, start):
     memory = all_expired(admin, start, tenant="anna")
 
@@ -400,7 +405,7 @@ def test_a_key_for_one_tenant_reaches_expired_objects(admin, url, start):
     assert stored(admin, memory, "topic", tenant="anna") == ["new", "old", "old"]
 
 
-@STARTS
+@NOT_RENEWED
 def test_a_write_reaches_more_expired_objects_than_the_server_lists_at_once(server, start):
     with weaviate.Client(server(NEWEST, env=NO_CLEAN_UP | {"QUERY_MAXIMUM_RESULTS": "10"}).url) as client:
         memory = all_expired(client, start, size=30)
@@ -421,10 +426,82 @@ def test_an_update_needs_the_permission_to_delete_only_to_find_what_has_expired_
 
 
 def test_an_update_names_the_hidden_objects_that_it_can_not_check_against_its_filter(admin):
-    memory = create(admin, "_lastUpdateTimeUnix", invertedIndexConfig={"indexNullState": True})
+    memory = create(admin, "_creationTimeUnix", invertedIndexConfig={"indexNullState": True})
     admin.data_object.create(memory(n=0))
     admin.data_object.update({"text": "?"}, memory, admin.data_object.create(memory(n=1)))
     no_text = {"path": ["text"], "operator": "IsNull", "valueBoolean": True}
 
     with pytest.warns(UserWarning, match="does not reach .* use another filter"):
         assert admin.batch.update_objects(memory, {"text": "none"}, where=no_text).updated == 0
+
+
+SELECTIONS = {
+    "filter": lambda memory: {"where": memory.n >= 0},
+    "exact": lambda memory: {"where": memory.topic == "topic0", "exact": True},
+    "all": lambda _: {"all_objects": True},
+}
+EACH_SELECTION = pytest.mark.parametrize("selection", SELECTIONS.values(), ids=SELECTIONS)
+
+
+@EACH_SELECTION
+@pytest.mark.parametrize("by_name", [False, True])
+def test_an_update_does_not_bring_back_what_has_expired_by_its_update_time(caplog, selection, by_name):
+    seconds = 1_500_000_000
+    client = weaviate.Client("http://localhost:8080", transport=LocalTransport(now=lambda: 1000 * seconds))
+    memory = create(client, "_lastUpdateTimeUnix", 90)
+    store(client, memory, [0, 1])
+    seconds += 89
+    store(client, memory, [2])
+    seconds += 2
+
+    subject = memory.__collection__ if by_name else memory
+    result = client.batch.update_objects(subject, {"text": "new"}, **selection(memory))
+
+    assert (result.matches, result.updated) == (1, 1)
+    assert numbers(client.query.get(memory).do()) == [2]
+    assert "left out 2 expired objects" in caplog.text
+
+
+@EACH_SELECTION
+def test_a_delete_reaches_what_an_update_has_left_out(admin, caplog, selection):
+    memory = all_expired(admin, "_lastUpdateTimeUnix")
+
+    assert admin.batch.update_objects(memory, {"topic": "new"}, **selection(memory)).updated == 0
+
+    assert stored(admin, memory, "topic") == ["topic0"] * 4
+    assert caplog.text.count("left out 4 expired objects") == 1
+    assert admin.batch.delete_objects(memory, memory.topic == "topic0", exact=True)["results"]["successful"] == 4
+
+
+def test_the_log_has_the_sum_of_all_pages(server, caplog):
+    with weaviate.Client(server(NEWEST, env=NO_CLEAN_UP | {"QUERY_MAXIMUM_RESULTS": "10"}).url) as client:
+        memory = all_expired(client, "_lastUpdateTimeUnix", size=30)
+
+        assert client.batch.update_objects(memory, {"text": "old"}, where=memory.n > 0).updated == 0
+
+    assert "left out 29 expired objects" in caplog.text
+
+
+@pytest.mark.parametrize("seconds", [0, DAY])
+def test_a_key_that_can_not_read_the_class_brings_nothing_back(admin, url, monkeypatch, seconds):
+    monkeypatch.setattr("weaviate.data.object_reader._UUIDS_PER_PAGE", 3)
+    memory = create(admin, "_lastUpdateTimeUnix", seconds)
+    store(admin, memory, range(4))
+    role = memory.__collection__.lower()
+    admin.roles.create(role, [Permissions.data(memory, read=True, update=True, delete=True)])
+    key = weaviate.AuthApiKey(admin.users.create(role))
+    admin.users.assign_roles(role, role)
+    warning = nullcontext() if seconds else pytest.warns(UserWarning, match="does not reach .* read_collections")
+
+    with weaviate.Client(url, key) as client, warning:
+        result = client.batch.update_objects(memory, {"topic": "new"}, all_objects=True)
+
+    assert result.updated == (4 if seconds else 0)
+
+
+def test_an_update_by_a_filter_that_sets_the_date_brings_expired_objects_back(client):
+    memory = with_two_expired(client)
+
+    client.batch.update_objects(memory, {"until": tomorrow()}, where=memory.n > 0)
+
+    assert numbers(client.data_object.iterate(memory)) == [1, 2, 3]

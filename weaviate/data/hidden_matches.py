@@ -1,15 +1,17 @@
 """Finds the expired matches of a delete or an update, which are still stored although queries hide them.
 
-The dry run of a batch delete lists their uuids, and the REST API returns their properties.
+The dry run of a batch delete lists their uuids, and the REST API returns their properties. An update leaves them out
+if they expire by their update time, because it would bring them back.
 """
 
 from __future__ import annotations
 
+import logging
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import count_text
-from weaviate._core.definitions import has_tenants, section
+from weaviate._core.definitions import expiry_filter, has_tenants, section
 from weaviate._query.conditions import conditions, listed, property_of
 from weaviate._query.stages import QueryApi
 from weaviate._server.catalog import Catalog
@@ -25,12 +27,24 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
+_LOG = logging.getLogger("weaviate")
+
 
 class HiddenMatches:
-    """The matches of one write that queries don't return. `where` is the user's filter."""
+    """The matches of one write that queries don't return. `where` is the user's filter.
+
+    `definition` is the class that an update has just read, or None if it may not read it. A delete needs none.
+    """
 
     def __init__(
-        self, connection: BaseConnection, name: str, tenant: str | None, where: JsonObject | None, *, deletes: bool
+        self,
+        connection: BaseConnection,
+        name: str,
+        tenant: str | None,
+        where: JsonObject | None,
+        *,
+        deletes: bool,
+        definition: JsonObject | None,
     ) -> None:
         self._connection = connection
         self._name = name
@@ -39,16 +53,26 @@ class HiddenMatches:
         self._is_unchecked = not (deletes or connection.apis.is_local_mode) and any(
             map(_needs_check, conditions(where))
         )
+        self.would_return = not deletes and expiry_filter(definition or {}) == "_lastUpdateTimeUnix"
+        """True if the write would bring the expired matches back."""
+        self.may_return = not deletes and definition is None
+        """True if it is unknown whether the write would bring them back."""
         self._last_found: set[str] = set()
+        self._left_out: dict[str, int] = {}  # by the filter of a page, because a page may be read again
 
     def rows(
         self, where: JsonObject | None, shown: Collection[str], paths: Sequence[list[str]]
     ) -> Flow[dict[str, JsonObject]]:
-        """Return the matches besides those `shown`, by uuid, or warn if they can't be listed.
+        """Return the matches besides those `shown` that the write may change, by uuid. Warn if they can't be listed.
 
         Each row has the form of a query's, with the values at the `paths` of a filter.
         """
-        if self._is_unchecked:
+        if self.would_return:
+            self._left_out[str(where)] = yield from self._count_besides(where, shown)
+            return {}
+        if self.may_return:
+            advice = "The update might bring them back. To find out, your role needs the permission read_collections"
+        elif self._is_unchecked:
             advice = "The client can't check them against IsNull, len() or a geo filter: use another filter"
         else:
             advice = "To find them, your role needs the permission delete_data, and no shard may be read-only"
@@ -56,10 +80,20 @@ class HiddenMatches:
                 self._last_found = (yield from self._stored_matches(where)).difference(shown)
                 if all(self._last_found):
                     return (yield from self._read(self._name, self._tenant, sorted(self._last_found), paths))
-        number = yield from QueryApi(self._connection).count(self._name, self._tenant, where, as_written=True)
-        if number > len(shown):
-            Warnings.expired_matches_left(self._name, count_text(number - len(shown)), advice)
+        if number := (yield from self._count_besides(where, shown)):
+            Warnings.expired_matches_left(self._name, count_text(number), advice)
         return {}
+
+    def _count_besides(self, where: JsonObject | None, shown: Collection[str]) -> Flow[int]:
+        number = yield from QueryApi(self._connection).count(self._name, self._tenant, where, as_written=True)
+        return max(0, number - len(shown))
+
+    def log_left_out(self) -> None:
+        """Log how many objects `rows` has left out because the update would have brought them back."""
+        if number := sum(self._left_out.values()):
+            _LOG.warning(
+                "Update of %s: left out %s, which it would renew", self._name, count_text(number, "expired object")
+            )
 
     def among(self, where: JsonObject, uuids: Collection[str]) -> Flow[set[str]]:
         """Return the `uuids` that the last call of `rows` has found, and that match another filter too."""
