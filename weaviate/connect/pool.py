@@ -225,6 +225,13 @@ class IdleConnections(Generic[C]):
         connection.close()  # the new one takes its place
         return None
 
+    def has_two(self) -> bool:
+        """Return True if two requests can reuse connections that the server has surely not closed for idleness."""
+        try:
+            return self._connections[-2].exchange.idle_seconds() <= self._keep_alive
+        except IndexError:
+            return False
+
     def put(self, connection: C) -> None:
         """Return a connection to the pool after a request, or close it if it can't be reused."""
         if not connection.is_idle():

@@ -42,6 +42,25 @@ def test_deletions_by_a_field_read_only_the_class_and_only_once():
     assert [request.method for request, _ in exchanges] == ["GET", "DELETE", "DELETE"]
 
 
+@pytest.mark.parametrize("operator", ["Equal", "Like"])
+def test_the_warning_reads_only_a_sample_of_long_texts(operator):
+    text = "draft " + "x" * 2000
+    client, exchanges = filled("word", [text] * 300)
+    where = {"path": ["source"], "operator": operator, "valueText": "draft" if operator == "Equal" else "*draft*"}
+
+    with warnings.catch_warnings(action="ignore"):
+        assert client.batch.delete_objects("File", where)["results"]["successful"] == 300
+
+    assert sum(response.content.count(text.encode()) for _, response in exchanges) == 100
+
+
+def test_the_sample_of_short_texts_is_larger():
+    client, _ = filled("word", ["a.pdf"] * 300 + ["b.pdf"])
+
+    with pytest.warns(UserWarning, match="also matches objects whose source is 'b.pdf'"):
+        client.batch.delete_objects("File", A_PDF, dry_run=True)
+
+
 def test_a_deletion_by_words_warns_once_and_deletes_as_in_v3():
     client, _ = filled("word", ["a.pdf", "b.pdf", "c.pdf"])
 

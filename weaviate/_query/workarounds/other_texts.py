@@ -25,6 +25,10 @@ if TYPE_CHECKING:
     from weaviate._query.workaround import WorkaroundFlow
     from weaviate.types import JsonObject
 
+_SAMPLE = 100
+_SAMPLE_BYTES = 100_000
+"""If the texts are short, the sample grows to about this size, or to `FEW` objects."""
+
 _ADVICE = (
     'To compare whole values, pass exact=True, or create the property with "tokenization": "field". If you mean words,'
     " use has_words, or a Contains operator with single words."
@@ -42,7 +46,7 @@ class OtherTexts(Workaround):
     `NotEqual "report.pdf"` skips "manual.pdf", and `Like "Report*"` matches "Annual report".
     Remedy: none, because v3 programs rely on that behavior.
     Cost: a cached lookup of the class definition. Unless the tokenization is "field", the client also reads the texts
-    of one page of matches, and of one page of the objects that may be skipped.
+    of a sample of the matches, and of a sample of the objects that may be skipped.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher.go#L869-L942
     """
 
@@ -75,7 +79,7 @@ class OtherTexts(Workaround):
         # What a pattern misses, its negation reaches.
         reaching = [text for text in texts if _selects(text, request.where) or _before_inner_wildcard(text)]
         if reaching:
-            rows = yield from self._page(whole, request.where)
+            rows = yield from self._sample(whole, request.where)
             reached = set(rows)
             if request.is_exact:
                 reached = yield from self._matches(ExactFilter(request.where, request.class_name, classes), rows)
@@ -92,20 +96,24 @@ class OtherTexts(Workaround):
         skipping = list(compress(texts, filters))
         if not skipping:
             return
-        rows = yield from self._page(whole, whole.with_candidates(skipping, combined("Or", *filter(None, filters))))
+        rows = yield from self._sample(whole, whole.with_candidates(skipping, combined("Or", *filter(None, filters))))
         if meant := (yield from self._matches(whole, rows)):
             reached = yield from self._uuids(combined("And", where, by_uuids(sorted(meant))), len(meant))
             for uuid in sorted(meant - reached):
                 if any(self._warn("skips", text, rows[uuid]) for text in skipping):
                     return
 
-    def _page(self, whole: ExactFilter, where: JsonObject) -> StageFlow[dict[str, JsonObject]]:
+    def _sample(self, whole: ExactFilter, where: JsonObject) -> StageFlow[dict[str, JsonObject]]:
         where = read_whole(where) if lone_range(where) else where  # or the page has only the lowest words
         date = None
         if self.server.connection.apis.local_time is not None:  # local mode warns if a query leaves out this date
             date = expiry_property((yield from self.server.recent_class(self.server.class_name)))
         selection = " ".join(filter(None, [*whole.selection, date, UUID]))
-        page, _ = yield from self.server.first_rows(selection, FEW, where=where)
+        page, _ = yield from self.server.first_rows(selection, _SAMPLE, where=where)
+        if len(page) == _SAMPLE:
+            fitting = _SAMPLE * _SAMPLE_BYTES // len(repr(page))
+            if fitting >= 2 * _SAMPLE:
+                page, _ = yield from self.server.first_rows(selection, min(fitting, FEW), where=where)
         return dict(zip(uuids_of(page), page, strict=True))
 
     def _matches(self, exact: ExactFilter, rows: dict[str, JsonObject]) -> StageFlow[set[str]]:
