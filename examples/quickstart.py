@@ -38,7 +38,7 @@ STEPS = {
         from library import QuickstartArticle as Article
 
         client = library.TypedClient(ARGUMENTS)
-        client.schema.apply(library)
+        client.schema.ensure(library)
         result = client.batch.import_objects("articles.csv", Article)
         print(f"{result.stored} rows stored, {len(result.failed)} failed")
         """,

@@ -100,8 +100,7 @@ def new_client() -> AsyncTypedClient:
 async def lifespan(app: FastAPI) -> AsyncGenerator[None]:
     """Share one client between all requests, and create the class at the first start."""
     async with new_client() as client:
-        if not await client.schema.exists(Note):
-            await client.schema.apply(notes)
+        await client.schema.ensure(notes)
         app.state.weaviate = client
         yield
 

@@ -25,7 +25,7 @@ def fill(client: weaviate.Client) -> None:
     """Create the classes and write some objects."""
     for model in (Article, Author):
         client.schema.delete_class(model)
-    client.schema.create(str(SCHEMA))
+    client.schema.ensure(SCHEMA)
 
     carson = Author(name="Rachel Carson", born=datetime(1907, 5, 27, tzinfo=UTC), lives_at=GeoCoordinates(39.05, -77.0))
     cousteau = Author(name="Jacques Cousteau", born=datetime(1910, 6, 11, tzinfo=UTC))

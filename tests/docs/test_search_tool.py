@@ -36,7 +36,7 @@ def search_articles(tmp_path, monkeypatch):
     library, tools = import_module("library"), import_module("tools")
 
     with library.TypedClient(":memory:") as client:
-        client.schema.apply(library)
+        client.schema.ensure(library)
         article = library.Article(title="Tides", body=BODY, topic="sea", status="published")
         client.data_object.create(article, vector=tools.embed([BODY])[0], tenant="acme")
         yield tools.ArticleTools(client, "acme").search_articles
