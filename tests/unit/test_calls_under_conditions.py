@@ -31,6 +31,7 @@ call                             plain  tenant  alias  typed  numpy  inactive  r
 data_object.create                   1       1      1      1      1        1!     1     1     1                1
 data_object.update                   1       1      1      1      1        1!     1     1     1                1
 data_object.replace                  1       1      1      1      1        1!     1     1     1                1
+data_object.replace:upsert           2       2      2      2      2        1!     2     2     2                2
 data_object.delete                   1       1      1      1      1        1!     1     1     1                1
 data_object.validate                 1       1      1      1      1         1     1     1     1                1
 data_object.validate:wrong           1       1      1      1      1         1     1     1     1                1
@@ -74,6 +75,7 @@ call                              429   503  restart  starting  starting+alias  
 data_object.create                 1!     2       3!        1!              1!                         1!
 data_object.update                 1!    1!       1!        1!              1!                         1!
 data_object.replace                1!     2       3!        1!              1!                         1!
+data_object.replace:upsert         2!     4       4!        2!              2!                         2!
 data_object.delete                  P     2       3!        1!              1!                         1!
 data_object.validate                P     2       3!        1?              1?                         1?
 data_object.validate:wrong          P     2       3!         1               1                          1
@@ -117,6 +119,7 @@ call                             QUORUM+stale  ALL+stale  QUORUM+stale+down  QUO
 data_object.create                          1          1                  1             1!
 data_object.update                          1          1                  1             1!
 data_object.replace                         1          1                  1             1!
+data_object.replace:upsert                  2          2                  2             1!
 data_object.delete                          1          1                  1             1!
 data_object.validate                        1          1                  1              1
 data_object.validate:wrong                  1          1                  1              1
@@ -160,6 +163,7 @@ call                             QUORUM+stale+alias+app  QUORUM+stale+own+503  e
 data_object.create                                    1                     2         1                      1
 data_object.update                                    1                    1!        1!                     1!
 data_object.replace                                   1                     2         1                      1
+data_object.replace:upsert                            2                     4         2                      2
 data_object.delete                                    1                     2         1                      1
 data_object.validate                                  1                     2         1                      1
 data_object.validate:wrong                            1                     2         1                      1

@@ -56,6 +56,7 @@ _ROUNDS = 3
 _QUICK_SECONDS = 1.0
 """A request that fails sooner than this, and before its timeouts, was not too large."""
 
+_WAITING = "%s is unavailable: %s waits up to %.0f s for a restart, unless its client has with_options(retry=False)"
 _DEFAULT_RETRY = Retry()
 _LOG = logging.getLogger("weaviate")
 
@@ -84,8 +85,8 @@ class Patience:
     `job` names the job in the log, for example "the import". After one wait has timed out, later requests fail without
     that wait, until a request succeeds again.
 
-    With `needs_response`, the job waits for a restart only after its first successful response. If the program has set
-    its own `Retry`, the job does not wait for a restart at all.
+    With `needs_response`, the job waits for a restart only after its first successful response. With any other
+    `Retry` than the default, the job does not wait for a restart at all.
 
     `retries_timeouts` is for a job whose requests the connection does not retry. Each is then sent again after one
     timeout, because a request for a leader that has stopped may never get a response.
@@ -225,7 +226,7 @@ class Patience:
             subject = "The login" if isinstance(error, AuthenticationFailedException) else subject
         if is_down and self._deadline == math.inf:
             self._deadline = self._clock() + RESTART_SECONDS
-            _LOG.warning("%s is unavailable: %s waits up to %.0f s for a restart", subject, self._job, RESTART_SECONDS)
+            _LOG.warning(_WAITING, subject, self._job, RESTART_SECONDS)
         return is_down
 
     @property

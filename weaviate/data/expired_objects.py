@@ -140,6 +140,18 @@ class ExpiringClass:
             raise ExpiredObjectError.of(uuid, f"A delete by its {expiry.start} did not reach it")
         return now is None
 
+    def make_room_for_replacement(self, uuid: str) -> Flow[None]:
+        """Remove an expired object before an upsert replaces it, so that its creation time and vectors are not kept.
+
+        If the object can't be removed, the replacement renews it, unless it expires by its creation time. Only then is
+        `ExpiredObjectError` raised.
+        """
+        try:
+            yield from self.make_room(uuid)
+        except ExpiredObjectError:
+            if self._start == "_creationTimeUnix":
+                raise
+
     def is_renewed_by(self, properties: JsonObject) -> bool:
         """Return True if an update of these properties gives an object a new time to live."""
         return self._start in {*properties, "_lastUpdateTimeUnix"}

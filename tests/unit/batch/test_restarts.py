@@ -55,7 +55,7 @@ def test_a_batch_outlasts_each_restart_without_sending_its_objects_all_the_time(
 
     assert (len(server.objects), batch.failed_objects) == (12, [])
     assert server.missed.count("POST") <= 12
-    assert caplog.text.count("waits up to 180 s for a restart") == 2
+    assert caplog.text.count("waits up to 180 s for a restart, unless its client has with_options(retry=False)") == 2
 
 
 @pytest.mark.parametrize("fault", FAULTS)

@@ -135,6 +135,9 @@ OBJECTS = {
         lambda c: c.data_object.replace(c.values(), c.name, ONE, c.vector, c.level),
         stores=BEFORE | {ONE: Stored("Gulls")},
     ),
+    "replace:upsert": Call(
+        lambda c: c.data_object.replace(c.values(), c.name, NEW, c.vector, c.level, upsert=True), stores=ADDED
+    ),
     "delete": Call(lambda c: c.data_object.delete(ONE, c.name, c.level), stores=DELETED),
     "validate": Call(lambda c: is_valid(c, c.values()), returns=True, takes_level=False),
     "validate:wrong": Call(lambda c: is_valid(c, {"number": "one"}), returns=False, takes_level=False),

@@ -1074,31 +1074,32 @@ class DataObjectReplace(Method, Generic[_Result]):
     @overload
     def __call__(
         self, data_object: Model, *, uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None,
+        consistency_level: dicts.Level | None | Rough = None, tenant: str | None = None, upsert: bool = False,
     ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str], class_name: ClassName, uuid: UUID,
         vector: VectorInput | None = None, consistency_level: dicts.Level | None | Rough = None,
-        tenant: str | None = None,
+        tenant: str | None = None, *, upsert: bool = False,
     ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: Computed,
         uuid: UUID | None = None, vector: VectorInput | None = None,
-        consistency_level: str | None = None, tenant: str | None = None,
+        consistency_level: str | None = None, tenant: str | None = None, *,
+        upsert: bool = False,
     ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: AnyDict | PydanticModel | str | PathLike[str] | Model, class_name: ClassName | None = None,
         uuid: UUID | None = None, vector: VectorInput | None = None, *, consistency_level: Computed,
-        tenant: str | None = None,
+        tenant: str | None = None, upsert: bool = False,
     ) -> _Result: ...
     @overload
     def __call__(
         self, data_object: BuiltDict[Computed], class_name: ClassName | None = None, uuid: UUID | None = None,
         vector: VectorInput | None = None, consistency_level: str | None = None,
-        tenant: str | None = None,
+        tenant: str | None = None, *, upsert: bool = False,
     ) -> _Result: ...
 
 class DataObjectGetById(Method):
