@@ -38,6 +38,8 @@ _DATA_TYPES = {
         "list[dicts.Beacon]", "_Sequence_[dicts.Beacon | dict[str, str]]", "Int", "_api_.ReferenceMetrics"
     ),
 }
+_FOR_TYPED_CLASSES = {"blob": "str | bytes", "number": "dicts.Number", "reference": "_SequenceNotStr_[dicts.Target]"}
+"""The written types that are wider if a call names a typed class, which converts values as its constructor does."""
 _FILTERS = {
     "Text": ("TextFilter", "StringFilter", "TextListFilter"),
     "Int": ("IntFilter", "IntListFilter"),
@@ -297,6 +299,8 @@ class Dicts:
         """Return the type of a value in a write, a query ("Row") or a response of the REST API ("Stored")."""
         kind = kind_of(item)
         type_ = _DATA_TYPES[kind].written if form in _WRITTEN else _DATA_TYPES[kind].read
+        if form == "Known":
+            type_ = _FOR_TYPED_CLASSES.get(kind, type_)
         if kind == "object":
             type_ = f"_{item.arguments[0]}_{form}"
         elif kind == "reference" and form == "Row":

@@ -10,6 +10,7 @@ The dicts that the server describes are in `weaviate_graphql.arguments`.
 # ruff: noqa: N815
 
 from collections.abc import Mapping, Sequence
+from decimal import Decimal
 from typing import Any, Generic, Literal, Never, NotRequired, Required, TypeAlias, TypedDict, TypeVar, overload
 
 from weaviate_graphql import arguments
@@ -22,6 +23,7 @@ from weaviate.classes._typing.by_checker import ByChecker as ByChecker
 from weaviate.classes._typing.by_checker import ComputedFilter as ComputedFilter
 from weaviate.classes._typing.by_checker import Only as Only
 from weaviate.classes._typing.by_checker import Untyped as Untyped
+from weaviate.classes.record import Model, Ref
 from weaviate.classes.typed_conditions import Condition
 from weaviate.data.replication import ConsistencyLevel
 from weaviate.gql import searches
@@ -137,6 +139,10 @@ GeoCoordinates: TypeAlias = graphql.GeoCoordinates
 class Beacon(TypedDict):
     beacon: str
     href: NotRequired[str]
+
+# What a dict can also hold if the call names a typed class
+Number: TypeAlias = float | Decimal
+Target: TypeAlias = Beacon | dict[str, str] | Model | Ref[Model] | types.UUID
 
 class PhoneInput(TypedDict):
     input: str

@@ -28,6 +28,8 @@ class ContentUuids:
         self._properties = properties
         self._class_name = plan.request.class_name
         self._tenant = plan.request.tenant
+        row_names = plan.request.row_names
+        self._references = row_names.references if row_names else set[str]()
         self.hashed_names = hashed_names(properties, is_file=self._is_file)
 
     def content(self, row: JsonObject, values: JsonObject, *, is_converted: bool) -> JsonObject:
@@ -40,6 +42,10 @@ class ContentUuids:
         if is_converted and not self._is_file:
             places = self._properties.items()
             content = {place: row[name] for name, place in places if place and row.get(name) is not None}
+        if self._references:
+            from weaviate.classes.dict_values import with_target_uuids
+
+            content = content | {name: with_target_uuids(content[name]) for name in self._references & content.keys()}
         if not self.hashed_names:
             return content
         return {self.hashed_names.get(place, place): value for place, value in content.items()}

@@ -291,7 +291,7 @@ def references(value: Any, classes: list[str]) -> list[Any]:
     classes.
     """
     class_name = classes[0] if len(classes) == 1 else None
-    items = value if is_list(value) else [value]
+    items = value if is_list_or_tuple(value) else [value]
     return [{"beacon": beacon_of(item, class_name)} if isinstance(item, str) else item for item in items]
 
 
