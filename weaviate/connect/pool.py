@@ -27,6 +27,9 @@ Weaviate closes a connection after 10 idle seconds. The margin avoids that a req
 SMALL_REQUEST = 64 * 1024
 """The size in bytes up to which a request is sent in one write. The streams watch the progress of a larger one."""
 
+_FIRST_WINDOW = 14_000
+"""The bytes that a new or long idle TCP connection sends in one round trip. It doubles that with each further one."""
+
 _KEEP_ALIVE_FOR_READS = 120.0
 """The seconds for which an idempotent read may reuse an idle connection.
 
@@ -70,7 +73,7 @@ class Exchange:
     httpcore2 takes one fixed timeout for each phase. To enforce a total deadline, our streams ask this object for the
     remaining time before each wait. `idle_since` is the time when the previous request ended, or None on a new
     connection. `round_trip` is the seconds that connecting took. `backlog` is the number of bytes of a large request
-    that were written, and are not known to have arrived.
+    that were written, and are not known to have arrived. `is_upload` is True if the latest request is a large one.
     """
 
     def __init__(self, max_response_bytes: int) -> None:
@@ -82,6 +85,7 @@ class Exchange:
         self.socket: socket.socket | None = None
         self.round_trip = 0.0
         self.backlog = 0
+        self.is_upload = False
         self._progress_at = 0.0
         self._max_response_bytes = max_response_bytes
         self._idle_before = 0.0
@@ -94,6 +98,7 @@ class Exchange:
         """
         self.deadline, self.received, self.is_answered = deadline, 0, False
         self.backlog = 0
+        self.is_upload = False
         was_old, self._idle_before = self._idle_before > KEEP_ALIVE, self.idle_seconds()
         if self._idle_before > KEEP_ALIVE:
             longest = min(_DEAD_WITHIN, deadline.read or math.inf) / 2
@@ -117,6 +122,7 @@ class Exchange:
 
     def begin_upload(self) -> None:
         """Start to watch the progress of a large request."""
+        self.is_upload = True
         self._progress_at = time.monotonic()
 
     def saw_written(self, size: int) -> None:
@@ -205,6 +211,8 @@ C = TypeVar("C", bound=Pooled)
 class IdleConnections(Generic[C]):
     """A thread-safe stack of idle connections. The most recently used connection is reused first.
 
+    An upload prefers the connection of an earlier upload, where TCP has left its slow start. Small requests avoid it.
+
     Any request may reuse a connection that was idle for up to `keep_alive` seconds. The server may close an older
     connection while a request is in flight, so only idempotent reads reuse one, because they can be sent again.
     """
@@ -216,6 +224,8 @@ class IdleConnections(Generic[C]):
     def take(self, request: Request) -> C | None:
         """Remove and return an idle connection that the request may reuse, or None if it needs a new connection."""
         self._close_older(_KEEP_ALIVE_FOR_READS)
+        if preferred := self._take_preferred(request):
+            return preferred
         try:
             connection = self._connections.pop()
         except IndexError:
@@ -231,6 +241,19 @@ class IdleConnections(Generic[C]):
             return self._connections[-2].exchange.idle_seconds() <= self._keep_alive
         except IndexError:
             return False
+
+    def _take_preferred(self, request: Request) -> C | None:
+        needs_window = len(request.content or b"") > _FIRST_WINDOW
+        for connection in reversed(self._connections.copy()):
+            if connection.exchange.idle_seconds() > self._keep_alive:
+                break
+            if connection.exchange.is_upload == needs_window:
+                try:
+                    self._connections.remove(connection)
+                except ValueError:  # another thread took it
+                    continue
+                return connection
+        return None
 
     def put(self, connection: C) -> None:
         """Return a connection to the pool after a request, or close it if it can't be reused."""

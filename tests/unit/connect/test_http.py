@@ -475,6 +475,27 @@ def test_threads_get_their_own_responses(serve):
     assert server.connections <= 4
 
 
+@blocking
+def test_uploads_stay_on_their_connection_between_other_requests(serve):
+    together = threading.Barrier(2)
+
+    def wait_for_the_other(exchange):
+        together.wait(60)
+        return respond()(exchange)
+
+    transport, server = serve(wait_for_the_other, wait_for_the_other, respond(), keep_alive=600)
+    upload = Request("POST", "/v1/batch/objects", content=bytes(100_000))
+    with ThreadPoolExecutor(2) as pool:
+        list(pool.map(transport.send, [upload, GET], [SOON, SOON]))
+
+    for request in (GET, upload, GET, upload):
+        transport.send(request, SOON)
+
+    uploads = {exchange.connection for exchange in server.exchanges if exchange.body}
+    reads = {exchange.connection for exchange in server.exchanges if not exchange.body}
+    assert sorted([*uploads, *reads]) == [1, 2]
+
+
 def test_tasks_get_their_own_responses_and_a_cancelled_one_breaks_no_other():
     async def send_all(transport):
         tasks = [asyncio.create_task(transport.send(numbered(number), Deadline(60, 60))) for number in range(200)]
