@@ -257,7 +257,6 @@ def _waits_take_no_time(monkeypatch):
     sleep = asyncio.sleep
     monkeypatch.setattr(asyncio, "sleep", lambda _: sleep(0))
     monkeypatch.setitem(weaviate.connect.Connection.__init__.__kwdefaults__, "sleep", lambda _: None)
-    monkeypatch.setattr("weaviate.batch.engine.POLL_SECONDS", 3600)  # a slow machine would send one more request
 
 
 @contextmanager

@@ -35,7 +35,6 @@ FAULTS = (*TRANSIENT, *(f"{fault} stored" for fault in TRANSIENT), "429", "refus
 
 LOST = "no such class"
 NO_SOURCE = "no object with id"
-MISSING = object()
 CUT = Response(200, {"content-type": "application/proto"}, b"\x12\x40\x08")
 
 
@@ -67,7 +66,6 @@ class FaultServer:
         self.max_bytes = max_bytes
         self.has_messages = True
         self.rejection = "read-only"
-        self.nodes: Any = MISSING
         self.lines: list[str] = []
         self.batches: list[list[dict[str, Any]]] = []
         self.objects: dict[tuple[str, str | None, str], dict[str, Any]] = {}
@@ -93,8 +91,6 @@ class FaultServer:
             self.before_lookup(uuid)
             found = self._object((class_name, parse_qs(parts.query).get("tenant", [None])[0], uuid))
             return Response(204) if request.method == "HEAD" and found.status_code == 200 else found
-        if parts.path == "/v1/nodes" and self.nodes is not MISSING:
-            return _json({"nodes": self.nodes})
         return Response(404)
 
     def carry_out(self, items: list[dict[str, Any]]) -> None:

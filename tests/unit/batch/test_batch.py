@@ -199,15 +199,6 @@ def test_a_batch_that_is_used_after_its_block_warns_and_works(server):
     assert len(server.batches) == 4
 
 
-def test_a_server_that_does_not_say_how_busy_it_is_is_asked_once(server, clock):
-    batch = batch_on(server, clock=clock, batch_size=1)
-    for _ in range(5):
-        add(batch, batch.recommended_num_objects)
-        clock.sleep(3)
-
-    assert server.lines.count("GET /v1/nodes?output=minimal") == 1
-
-
 # Failures
 
 

@@ -1,15 +1,12 @@
 """The settings of a batch, and the size of its requests."""
 
-import threading
-
 import pytest
 
 from tests.support.stand_ins import Clock, ScriptedTransport, answer, connection_over
 from tests.unit.batch.fault_server import FaultServer, batch_on
 from weaviate import ConsistencyLevel, WeaviateErrorRetryConf
 from weaviate.batch import Batch
-from weaviate.batch.sizing import MAX_DYNAMIC_SIZE
-from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateTimeoutError
+from weaviate.exceptions import UnexpectedStatusCodeException
 
 ID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 
@@ -144,108 +141,6 @@ def test_objects_can_be_emptied():
     batch.empty_objects()
 
     assert (batch.shape, batch.flush()) == ((0, 0), None)
-
-
-def settled_size(server, clock, seconds, **settings):
-    """The number of objects in a request after many requests that took `seconds(count)`."""
-    server.before_batch = lambda items: clock.sleep(seconds(len(items)))
-    batch = batch_on(server, clock=clock, **{"creation_time": 2} | settings)
-    for _ in range(25):
-        for _ in range(batch.recommended_num_objects):
-            batch.add_data_object({}, "Article")
-    return batch.recommended_num_objects
-
-
-def test_a_fixed_size_stays():
-    assert settled_size(FaultServer(), Clock(), lambda count: 0.001, dynamic=False) == 50
-
-
-@pytest.mark.parametrize(("rate", "size"), [(10, 15), (100, 150), (10**6, MAX_DYNAMIC_SIZE), (0.1, 1)])
-def test_a_dynamic_size_aims_at_the_creation_time(rate, size):
-    settled = settled_size(FaultServer(), Clock(), lambda count: count / rate)
-    assert settled == pytest.approx(size, rel=0.12, abs=1)
-
-
-def test_latency_does_not_keep_dynamic_sizes_small():
-    assert settled_size(FaultServer(), Clock(), lambda count: 0.02 + count / 10_000) == MAX_DYNAMIC_SIZE
-
-
-@pytest.mark.stress
-def test_a_busy_node_gets_smaller_requests(server):
-    server.nodes = [
-        {"batchStats": {"queueLength": 80, "ratePerSecond": 10}},
-        {"batchStats": {"queueLength": 0, "ratePerSecond": 0}},
-    ]
-
-    busy = settled_size(server, Clock(), lambda count: 1e-3 + count / 10_000)
-    server.nodes = [{"batchStats": {"queueLength": 5, "ratePerSecond": 10}}]
-    idle = settled_size(server, Clock(), lambda count: 1e-3 + count / 10_000)
-
-    assert busy < idle == MAX_DYNAMIC_SIZE
-
-
-def test_a_batch_does_not_wait_for_the_statistics_of_a_frozen_node():
-    clock, server, is_flushed = Clock(), FaultServer(), threading.Event()
-    send, is_asked, is_answered = server.send, threading.Event(), threading.Event()
-
-    def send_slowly(request, deadline):
-        if request.target.startswith("/v1/nodes"):
-            is_asked.set()
-            is_flushed.wait(60)
-            is_answered.set()
-        return send(request, deadline)
-
-    server.send = send_slowly
-    connection = connection_over(server, clock=clock)
-    connection.has_user_transport = False
-    batch = Batch(connection)
-    batch.add_data_object({}, "Article")
-    clock.sleep(60)
-
-    batch.flush()
-    has_waited = is_answered.is_set()
-    is_flushed.set()
-
-    assert is_asked.wait(60)
-    assert not has_waited
-
-
-def test_a_users_transport_gets_the_request_for_statistics_in_the_calling_thread():
-    clock, server, threads = Clock(), FaultServer(), []
-    send = server.send
-
-    def send_and_record(request, deadline):
-        if request.target.startswith("/v1/nodes"):
-            threads.append(threading.current_thread())
-        return send(request, deadline)
-
-    server.send = send_and_record
-    batch = batch_on(server, clock=clock)
-    batch.add_data_object({}, "Article")
-    clock.sleep(60)
-
-    batch.flush()
-
-    assert threads == [threading.current_thread()]
-
-
-@pytest.mark.parametrize("nodes", [[{}], None, [{"batchStats": {"queueLength": "many"}}]])
-def test_nodes_without_statistics_change_nothing(server, nodes):
-    server.nodes = nodes
-    assert settled_size(server, Clock(), lambda count: 1e-3 + count / 10_000) == MAX_DYNAMIC_SIZE
-
-
-@pytest.mark.parametrize("timeout", [None, 5])
-def test_a_server_that_does_not_answer_is_not_asked_for_statistics(timeout):
-    clock, server = Clock(), FaultServer("timeout")
-    batch = batch_on(server, clock=clock)
-    batch.add_data_object({}, "Article")
-    clock.sleep(60)
-
-    with pytest.raises(WeaviateTimeoutError):
-        batch.flush(timeout)
-
-    assert server.lines == ["POST /v1/batch/objects"]
 
 
 def test_a_failed_request_halves_the_size():

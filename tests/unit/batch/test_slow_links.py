@@ -1,6 +1,5 @@
-"""Requests that take too long are halved, and latency does not shrink a batch."""
+"""Requests that take too long are halved, and a distant server gets the time that it needs."""
 
-import random
 from contextlib import suppress
 from uuid import UUID
 
@@ -137,36 +136,6 @@ def test_a_batch_still_turns_to_rest_if_a_proxy_drops_all_messages(clock):
     assert len(link.objects) == 16
 
 
-def dynamic_sizes(server, clock, seconds, requests, creation_time=2):
-    """Return the sizes of requests that take `seconds(count)`."""
-    server.before_batch = lambda items: clock.sleep(seconds(len(items)))
-    batch = batch_on(server, clock=clock, creation_time=creation_time)
-    while len(server.batches) < requests:
-        batch.add_data_object({}, "Article")
-    return [len(items) for items in server.batches]
-
-
-@pytest.mark.parametrize("jitter", [0, 0.2])
-@pytest.mark.parametrize(("latency", "creation_time"), [(0.7, 0.5), (1.4, 2), (2, 2), (6, 2)])
-def test_a_batch_stops_shrinking_when_smaller_requests_get_no_faster(server, clock, latency, creation_time, jitter):
-    draw = random.Random(1)
-
-    def seconds(count):
-        return latency * draw.uniform(1, 1 + jitter) + count * creation_time / 200
-
-    sizes = dynamic_sizes(server, clock, seconds, 60, creation_time)
-
-    assert min(sizes) >= 20
-    assert 40 <= sizes[-1] <= 200
-
-
-def test_a_server_that_slows_down_is_not_taken_for_a_distant_one(server, clock):
-    def seconds(count):
-        return count * min(0.3, 0.03 * 1.5 ** len(server.batches))
-
-    assert dynamic_sizes(server, clock, seconds, 50)[-1] <= 6
-
-
 class Distant(FaultServer):
     """Takes as long for each request as a new connection with TLS does at 700 ms."""
 
@@ -181,17 +150,6 @@ class Distant(FaultServer):
             raise WeaviateTimeoutError("timed out")
         self.clock.sleep(2.1)
         return super().send(request, deadline)
-
-
-def test_a_distant_server_is_still_asked_for_its_load(clock):
-    server = Distant(clock)
-    server.nodes = [{"batchStats": {"queueLength": 0, "ratePerSecond": 0}}]
-    batch = Batch(server.connection)
-
-    send(batch, 1)
-    send(batch, 1)
-
-    assert sum("/nodes" in line for line in server.lines) == 2
 
 
 def test_the_last_items_reach_a_distant_server_after_ctrl_c(clock):
