@@ -13,6 +13,9 @@ END = 2**128
 _MOST_BATCHES = 100_000
 """The maximum number of batches assumed when a range is split. A higher estimate means unevenly spread uuids."""
 
+_SPARE_OBJECTS = 50
+"""The objects that the last page of a range has beyond the estimate, so that the range rarely needs another one."""
+
 
 @dataclass(eq=False, slots=True)
 class UuidRange:
@@ -26,6 +29,17 @@ class UuidRange:
     end: int = END
     step: int = END
     is_active: bool = False
+
+    def page_size(self, batch_size: int) -> int:
+        """Return how many objects to ask a cursor for. It knows no end, so what it returns beyond `end` is wasted.
+
+        >>> UuidRange(0, 2**120, step=2**122).page_size(1000)
+        300
+        """
+        if END in {self.end, self.step}:
+            return batch_size
+        expected = batch_size * (self.end - self.start) // self.step
+        return min(batch_size, expected + _SPARE_OBJECTS)
 
 
 class UuidRanges:
