@@ -56,6 +56,7 @@ def files(page):
 def save(file, folder):
     path = folder / file.name
     if not is_quoted(file.name):
+        path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(f"{path.read_text()}\n\n{file.text}" if file.is_continued else file.text)
 
 
