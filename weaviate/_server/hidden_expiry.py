@@ -129,12 +129,7 @@ def declared_expiry(subject: object, connection: BaseConnection) -> JsonObject |
     """Return the definition of a typed class, or of a typed object's class, if its expired objects count as gone."""
     kind = subject if isinstance(subject, type) else type(subject)
     declared: JsonObject | None = getattr(kind, "__expiring__", None)
-    return declared if declared and connection.repairs and not _is_mock(connection) else None
-
-
-def _is_mock(connection: BaseConnection) -> bool:
-    """Return True if a mock has answered, which may expect no other requests than the plain ones."""
-    return bool(connection.apis.release) and not connection.apis.has_seen_server
+    return declared if declared and connection.repairs and not connection.apis.is_mock else None
 
 
 def current_expiry(
@@ -147,7 +142,7 @@ def current_expiry(
     time in seconds.
     """
     apis = connection.apis
-    if _is_mock(connection):
+    if apis.is_mock:
         return None
     catalog = Catalog.of(connection)
     key = "expiry", name, TimeToLive.hiding(declared)

@@ -188,6 +188,7 @@ class Evaluation:
         self.has_geo_index = has_geo_index
         self._enough: int | None = None
         self._ids_as_written = False
+        self._stale_reference: tuple[str, str] | None = None
         self.collection = collection
         self.tenant = tenant
         self.store = store
@@ -216,6 +217,7 @@ class Evaluation:
         found = self._found(clause)
         if self.partition.spellings and _has_id(clause):
             self.note_spellings(clause, found)
+        self.note_stale_references(clause, found)
         return found
 
     def _found(self, clause: WhereClause) -> set[int]:
@@ -230,6 +232,8 @@ class Evaluation:
             return self.compared(clause, self.time_index(name), [_time_term(clause)])
         measured = measured_property(name)
         definition = self.collection.require_property(measured or name)
+        if is_reference(definition) and len(clause.path) == 1:
+            return self.by_own_references(clause, definition)
         if measured is not None:
             index = self.length_index(definition)
             found = self.compared(clause, index, [clause.value])
@@ -238,17 +242,44 @@ class Evaluation:
             self.note_underscore(measured, from_index)
             self.note_stale_lengths(measured, clause, from_index)
             return found
-        if is_reference(definition) and len(clause.path) > 1:
+        if is_reference(definition):
             return self.referring(clause)
         if clause.operator == "IsNull":
             found = self.null_index(definition).having(_single(clause))
             self.note_late_objects(name, found)
             self.note_stale_nulls(name, clause, found)
             return found
-        if is_reference(definition):
-            index = self.partition.index(f"count {name}", lambda stored: (len(stored.properties.get(name, ())),))
-            return self.compared(clause, index, [clause.value])
         return self.matching(clause, definition)
+
+    def by_own_references(self, clause: WhereClause, definition: Mapping[str, Any]) -> set[int]:
+        """Return the documents that match IsNull, `len(...)` or a count on a cross-reference."""
+        kind, name = _index_of(clause)
+        if kind == "count":
+            index = self.partition.index(f"count {name}", lambda stored: (len(stored.properties.get(name, ())),))
+        elif kind == "indexNullState":
+            index = self.null_index(definition)
+        else:
+            index = self.length_index(definition)
+        found = self.compared(clause, index, [_single(clause)])
+        is_complement = clause.operator == "NotEqual"
+        if kind != "count":
+            self.note_late_objects(name, index.having(clause.value) if is_complement else found)
+        if self._stale_reference != (kind, name):
+            return found
+        stale = self.partition.stale_states[kind, name]
+        compare = COMPARISONS[clause.operator if clause.operator in RANGES else "Equal"]
+        matching = {each for each in stale if any(compare(it, clause.value) for it in stale[each]) != is_complement}
+        return (found - stale.keys()) | matching
+
+    def note_stale_references(self, clause: WhereClause, found: set[int]) -> None:
+        """Record a warning if the stale index entries of a cross-reference give a real server other matches."""
+        for kind, name in _indexes_of(clause):
+            if name in self.collection.references and self.partition.stale_states.get((kind, name)):
+                as_indexed = copy(self)
+                as_indexed._stale_reference = kind, name
+                if as_indexed._found(clause) != found:
+                    fault = server_faults.ZERO_REFERENCES if kind == "count" else server_faults.NULL_REFERENCES
+                    self.store.note_fault(fault, name)
 
     def by_id(self, clause: WhereClause) -> set[int]:
         """Return the document numbers of the objects that match a filter condition on the object's uuid."""
@@ -489,8 +520,8 @@ class Evaluation:
         if not self.settings.get("indexNullState"):
             raise _missing_index(name, "invertedIndexConfig.indexNullState")
         _check_indexed(definition)
-        if data_type_of(definition) in ("geoCoordinates", "phoneNumber", "blob"):
-            return self.partition.index(f"null {name}", lambda _stored: ())
+        if data_type_of(definition) in server_faults.WITHOUT_NULL_INDEX:
+            self.store.note_fault(server_faults.NULL_WITHOUT_INDEX, name)
         return self.partition.index(f"null {name}", lambda stored: (stored.properties.get(name) in (None, "", []),))
 
     def length_index(self, definition: Mapping[str, Any]) -> TermIndex:
@@ -522,6 +553,21 @@ class Evaluation:
 def _has_id(clause: WhereClause) -> bool:
     """Return True if a filter has a condition on the uuid of the objects themselves."""
     return any(map(_has_id, clause.operands)) if clause.operands else clause.path[0] in IDS
+
+
+def _index_of(clause: WhereClause) -> tuple[str, str]:
+    """Return the key in `Partition.stale_states` of the index that a condition on a cross-reference reads."""
+    name = clause.path[0]
+    if measured := measured_property(name):
+        return "indexPropertyLength", measured
+    return "indexNullState" if clause.operator == "IsNull" else "count", name
+
+
+def _indexes_of(clause: WhereClause) -> set[tuple[str, str]]:
+    """Return `_index_of` for each condition of a filter that is on the objects themselves."""
+    if len(clause.path) == 1:
+        return {_index_of(clause)}
+    return {index for operand in clause.operands for index in _indexes_of(operand)}
 
 
 def overflowed(instant: int) -> int:

@@ -10,7 +10,7 @@ from weaviate._core.arguments import release_numbers
 from weaviate.local.exchange import VERSION, Refusal, ServerError
 from weaviate.local.storage.collection import ONLY, Collection, History
 from weaviate.local.storage.partition import Partition, StoredObject
-from weaviate.local.storage.stale_states import follow_write
+from weaviate.local.storage.stale_states import follow_references, follow_write
 
 if TYPE_CHECKING:
     from array import array
@@ -242,6 +242,7 @@ class Store:
                 stored.document = previous.document
             if reindex or stored.document != previous.document:
                 self._replace(collection, tenant, partition, previous, stored)
+        follow_references(collection, partition, previous, stored, reindex=reindex)
         self.journal.save_object(collection.name, tenant, stored, vectors)
         partition.put(stored, vectors, collection.unindexed_vectors)
         return stored
@@ -260,6 +261,7 @@ class Store:
         stored = partition.objects.get(id)
         if stored is not None:
             self._replace(collection, tenant, partition, stored, None)
+            follow_references(collection, partition, stored, None, reindex=True)
             partition.remove(id)
 
     def _replace(
