@@ -9,6 +9,7 @@
     python -m tests.programs.explore --only python --searches
     python -m tests.programs.explore --only python --expiry
     python -m tests.programs.explore --only python --first --shrink 0
+    python -m tests.programs.explore --only copies
     python -m tests.programs.explore --record
 
 It starts a server, by default the newest. It draws classes (`drawn_classes.py`), their histories (`histories.py`) and
@@ -24,7 +25,11 @@ calls (`drawn_calls.py`), and checks these against plain Python (`plain_answers.
 
 In most cases, the client has lower thresholds (`lowered_thresholds.py`), so that small classes take the paths of large
 ones. `causes.py` lists the wrong answers that are accepted. Each other kind is printed once, as a program.
-If the server has both query APIs, half of the time is for comparing these with each other.
+
+Two more checks get as much time each:
+
+* After a copy, an export and import, and a migration, each filter and sort gives the source's answer (`copies.py`).
+* If the server has both query APIs, they answer alike.
 """
 
 from __future__ import annotations
@@ -48,12 +53,14 @@ from hypothesis import HealthCheck, Phase, given, seed, settings
 
 from tests.search import library, modules
 from tests.search.comparison import Server, difference
+from tests.search.copies import CopyCase
 from tests.search.drawn_classes import LOCAL_VERSION, Abilities
 from tests.search.findings import Exploration
 from tests.search.queries import queries
 from tests.search.stage import settings_of
 from tests.support import servers
 from tests.support.stand_ins import exchange_with
+from weaviate.exceptions import WeaviateBaseError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -129,7 +136,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--minutes", type=float, default=1)
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--version", choices=servers.VERSIONS, default=servers.NEWEST)
-    parser.add_argument("--only", choices=["python", "apis"], help="run one of the two comparisons")
+    parser.add_argument("--only", choices=["python", "copies", "apis"], help="run one of the three checks")
     parser.add_argument("--case", type=int, nargs="+", help="run only these cases")
     parser.add_argument("--local", action="store_true", help="check local mode, without a server")
     parser.add_argument("--maximum-results", type=int, default=10_000, help="the server's QUERY_MAXIMUM_RESULTS")
@@ -144,6 +151,10 @@ def parse_arguments() -> argparse.Namespace:
     arguments = parser.parse_args()
     if arguments.local and arguments.maximum_results != 10_000:
         parser.error("--maximum-results needs a server")
+    if arguments.local and arguments.only in ("copies", "apis"):
+        parser.error(f"--only {arguments.only} needs a server")
+    if arguments.only == "apis" and arguments.version < "1.39":
+        parser.error("--only apis needs a server with both query APIs")
     return arguments
 
 
@@ -154,15 +165,24 @@ def main() -> None:
         with filled_server(arguments.version) as server:
             record(server)
         return
-    with_python = arguments.only != "apis"
-    with_apis = arguments.version >= "1.39" and not (arguments.only == "python" or arguments.case or arguments.local)
-    seconds = arguments.minutes * (30 if with_python and with_apis else 60)
-    has_failed = with_python and compare_with_python(arguments, seconds)
-    if with_apis:
+    checks = chosen_checks(arguments)
+    seconds = arguments.minutes * 60 / len(checks)
+    has_failed = "python" in checks and compare_with_python(arguments, seconds)
+    if "copies" in checks:
+        has_failed = compare_copies(arguments, seconds) or has_failed
+    if "apis" in checks:
         counts = compare_apis(arguments.version, seconds, arguments.seed)
         print(counts.total(), "queries by both APIs:", dict(counts))
         has_failed = has_failed or counts["different"] > 0
     sys.exit(has_failed)
+
+
+def chosen_checks(arguments: argparse.Namespace) -> list[str]:
+    if arguments.only:
+        return [arguments.only]
+    if arguments.case or arguments.local:
+        return ["python"]
+    return ["python", "copies", "apis"] if arguments.version >= "1.39" else ["python", "copies"]
 
 
 @contextmanager
@@ -203,6 +223,29 @@ def compare_with_python(arguments: argparse.Namespace, seconds: float) -> bool:
         for report in exploration.reports(arguments.shrink):
             print(report, flush=True)
     return bool(exploration.findings)
+
+
+def compare_copies(arguments: argparse.Namespace, seconds: float) -> bool:
+    """Copy drawn classes in each way, and print the answers that changed. Return True if there are any."""
+    counts = Counter[str]()
+    with servers.temporary(arguments.version) as server:
+        end = inf if arguments.case else time.monotonic() + seconds
+        for number in arguments.case or count(arguments.seed * CASES_OF_A_SEED):
+            case = CopyCase(number, server.url, Abilities(arguments.version))
+            try:
+                changed = case.run()
+            except (AssertionError, WeaviateBaseError) as error:
+                changed = [f"fails with {type(error).__name__}: {error}"]
+            counts.update(cases=1, answers=case.asked, findings=bool(changed))
+            if changed:
+                again = f"python -m tests.programs.explore --only copies --case {number} --version {arguments.version}"
+                print(f"# COPY: {len(changed)} in case {number}. Again: {again}", *changed[:3], sep="\n", flush=True)
+            if time.monotonic() > end or (changed and arguments.first):
+                break
+    print(
+        f"{counts['cases']} cases, {counts['answers']} answers of copies: {counts['findings']} findings\n", flush=True
+    )
+    return counts["findings"] > 0
 
 
 def compare_apis(version: str, seconds: float, number: int) -> Counter[str]:
