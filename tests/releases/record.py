@@ -45,6 +45,8 @@ def record(folder: Path, checkout: Path) -> None:
     schema = shutil.copy(checkout / "docs" / "library.schema.json", folder / "pages")
     folder.joinpath("pages", "strict").mkdir(exist_ok=True)
     codegen("classes", "--client", "--strict", "--schema", schema, "--out", folder / "pages" / "strict" / "library.py")
+    folder.joinpath("pages", "one_file").mkdir(exist_ok=True)
+    codegen("classes", "--strict", "--schema", schema, "--out", folder / "pages" / "one_file" / "library.py")
     with tempfile.TemporaryDirectory() as temporary:
         os.chdir(temporary)
         found = store()

@@ -23,6 +23,7 @@ from tests.typing import checkers
 TYPED_PROGRAM = HERE / "typed_program.py"
 STUB_PROGRAM = HERE / "stub_program.py"
 CHECKED_PROGRAM = HERE / "checked_program.py"
+WITHOUT_STUB = sorted(HERE.glob("*/pages/one_file/library.py"))
 
 
 @pytest.fixture(params=RELEASES, ids=lambda release: release.version)
@@ -89,7 +90,7 @@ def test_type_checkers_accept_its_generated_classes(release):
 
 @pytest.mark.tools
 @pytest.mark.parametrize("checker", ["mypy", "basedpyright"])
-@pytest.mark.parametrize("version", ["0.6.0", "0.8.0"])
+@pytest.mark.parametrize("version", ["0.6.0", "0.8.0", "0.9.0"])
 def test_stubs_that_keep_their_checks_accept_right_calls_and_report_mistakes(version, checker, tmp_path):
     pytest.importorskip(checker)
     program, pages = CHECKED_PROGRAM.read_text(), HERE / version / "pages"
@@ -127,6 +128,22 @@ def test_stubs_with_pages_accept_right_calls_and_know_typed_results(checker, tmp
     assert of_results <= {(error.file, error.line) for error in errors} <= mistakes, errors
 
 
+@pytest.mark.tools
+@pytest.mark.parametrize("checker", ["mypy", "basedpyright", "ty", "pyrefly"])
+@pytest.mark.parametrize("module", WITHOUT_STUB, ids=lambda module: module.parents[2].name)
+def test_a_module_without_a_stub_accepts_right_calls_and_reports_mistakes_in_typed_ones(module, checker, tmp_path):
+    pytest.importorskip(checker)
+    shutil.copy(module, tmp_path)
+    shutil.copy(CHECKED_PROGRAM, tmp_path / "program.py")
+    lines = enumerate(CHECKED_PROGRAM.read_text().splitlines(), 1)
+    mistakes = {number: line for number, line in lines if line.endswith("# mistake")}
+    by_name = {number for number, line in mistakes.items() if '"Arti' in line}  # only a stub checks these
+
+    errors = [message for message in getattr(checkers, checker)(tmp_path, "program.py") if message.is_error]
+
+    assert {error.line for error in errors} == mistakes.keys() - by_name, errors
+
+
 @pytest.mark.filterwarnings("ignore")
 @pytest.mark.exhaustive
 def test_the_examples_of_its_documentation_run(release, tmp_path_factory, monkeypatch, capsys, caplog):
@@ -137,14 +154,23 @@ def test_the_examples_of_its_documentation_run(release, tmp_path_factory, monkey
         with serve_with_stand_ins() as server:
             url = server.url
             if uses_library(page):
-                is_strict = "classes --strict" in page.read_text("utf-8") or not page.with_name("library.py").exists()
-                monkeypatch.syspath_prepend(page.parent / "strict" if is_strict else page.parent)
+                monkeypatch.syspath_prepend(folder_of_library(page))
                 monkeypatch.delitem(sys.modules, "library", raising=False)
                 with weaviate.Client(url) as client:
                     client.schema.create(str(page.with_name("library.schema.json")))
             failed.update(failures_of(page, url, capsys))
 
     release.check("pages", failed)
+
+
+def folder_of_library(page):
+    """Return the folder with the generated module that a page of a release imports."""
+    text, pages = page.read_text("utf-8"), page.parent
+    if pages.joinpath("one_file").exists() and "--client" not in text:
+        return pages / "one_file"
+    if "classes --strict" in text or not pages.joinpath("library.py").exists():
+        return pages / "strict"
+    return pages
 
 
 def failures_of(page, url, capsys):
@@ -212,13 +238,13 @@ def test_its_generated_code_is_up_to_date_if_the_server_is_the_same(release, unp
         "my_rest": ["rest", "--spec", "openapi.json"],
         "my_graphql": ["graphql", "--introspection", document],
     }
+    for module in release.folder.glob("pages/one_file/library.py"):
+        sources[module] = ["classes", "--strict", "--schema", release.folder / "pages" / "library.schema.json"]
 
-    statuses = {
-        Path(out).name: codegen([*map(str, command), "--out", str(out), "--check"]) for out, command in sources.items()
-    }
+    statuses = {out: codegen([*map(str, command), "--out", str(out), "--check"]) for out, command in sources.items()}
 
     printed = capsys.readouterr().out
-    release.check("generated", {name: printed for name, status in statuses.items() if status})
+    release.check("generated", {Path(out).name: printed for out, status in statuses.items() if status})
 
 
 def test_a_client_takes_its_generated_packages(release, unpack, monkeypatch):

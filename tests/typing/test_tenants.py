@@ -18,7 +18,9 @@ if TYPE_CHECKING:
 pytestmark = pytest.mark.tools
 
 RELEASED = checkers.ROOT / "tests" / "releases" / "0.8.0" / "pages"
-MODULES = ("one_file", "with_stub", "released_stub")
+RELEASED_MODULE = checkers.ROOT / "tests" / "releases" / "0.9.0" / "pages" / "one_file" / "library.py"
+WITHOUT_STUB = ("one_file", "released_one_file")
+MODULES = (*WITHOUT_STUB, "with_stub", "released_stub")
 START = """\
 import asyncio
 from typing import Any
@@ -86,6 +88,19 @@ NEED_NO_TENANT = [
     "await asyncio.to_thread(client.data_object.get_by_id, uuid, class_name=Article)",
     "plain(client, client.batch, client.data_object, client.query)",
 ]
+WRAPPED = [
+    'tenacity.retry(client.data_object.create)(note, tenant="a")',
+    "tenacity.retry(client.data_object.update)(note)",
+    'tenacity.retry(client.data_object.get_by_id)(uuid, class_name=Note, tenant="a")',
+    'tenacity.retry(client.data_object.get)(uuid, class_name=Note, tenant="a")',
+    'tenacity.retry(client.data_object.exists)(uuid, Note, tenant="a")',
+    'tenacity.retry(client.data_object.delete)(uuid, Note, tenant="a")',
+    'tenacity.retry(client.data_object.reference.add)(uuid, "hasAuthors", uuid, Note, tenant="a")',
+    'tenacity.retry(client.batch.add_data_object)(note, tenant="a")',
+    'tenacity.retry(client.batch.import_objects)([note], Note, tenant="a")',
+    'tenacity.retry(client.batch.update_objects)(Note, [note], tenant="a")',
+    'tenacity.retry(client.batch.delete_objects)(Note, Note.text.like("a*"), tenant="a")',
+]
 
 
 class Case(NamedTuple):
@@ -121,6 +136,7 @@ def write_modules(folder: Path) -> None:
     schema = f"--schema={RELEASED / 'library.schema.json'}"
     codegen(["classes", "--strict", schema, f"--out={folder / 'one_file.py'}"])
     codegen(["classes", "--strict", "--client", schema, f"--out={folder / 'with_stub.py'}"])
+    shutil.copy(RELEASED_MODULE, folder / "released_one_file.py")
     for suffix in ".py", ".pyi":
         shutil.copy(RELEASED / "strict" / f"library{suffix}", folder / f"released_stub{suffix}")
 
@@ -153,7 +169,7 @@ def errors(checker: str, tmp_path_factory: pytest.TempPathFactory) -> dict[Case,
 
 @pytest.mark.parametrize("module", MODULES)
 def test_a_forgotten_tenant_is_reported(errors: dict[Case, str], module: str) -> None:
-    unchecked = [] if module == "one_file" else COMBINED + UPDATES
+    unchecked = [] if module in WITHOUT_STUB else COMBINED + UPDATES
 
     missed = [case.code for case in cases(module) if case.group == "forgotten" and case not in errors]
 
@@ -172,6 +188,18 @@ def test_pyrefly_accepts_a_wrapped_import(tmp_path: Path) -> None:
         )
 
     messages = checkers.pyrefly(tmp_path, *(f"use_{module}.py" for module in MODULES))
+
+    assert [item.text for item in messages if item.is_error] == []
+
+
+@pytest.mark.parametrize("prefix", ["", "Async"])
+def test_mypy_accepts_a_wrapped_call_with_a_tenant(prefix: str, tmp_path: Path) -> None:
+    write_modules(tmp_path)
+    lines = ["import tenacity", START.format("one_file"), f"async def wrapped(client: {prefix}TypedClient) -> None:"]
+    lines += [f"    {'await ' if prefix else ''}{call}" for call in WRAPPED]
+    tmp_path.joinpath("use_wrapped.py").write_text("\n".join(lines))
+
+    messages = checkers.mypy(tmp_path, "use_wrapped.py")
 
     assert [item.text for item in messages if item.is_error] == []
 

@@ -6,16 +6,13 @@
 
 from collections.abc import Awaitable, Callable, Mapping
 from typing import Literal, Never, Self, overload
-from weaviate.aio.batch import AsyncBatch
-from weaviate.aio.data import AsyncDataObject
 from weaviate.aio.query import AsyncQuery
 from weaviate.async_client import AsyncClient, AsyncRestT_co
-from weaviate.batch.crud_batch import Batch
 from weaviate.classes._typing import queries
+from weaviate.classes._typing.generated.tenant_order import AsyncBatch, AsyncDataObject, Batch, DataObject
 from weaviate.classes._typing.tenancy import NeedsNoTenant
 from weaviate.client import Client, RestT_co
 from weaviate.config import Retry
-from weaviate.data.crud_data import DataObject
 from weaviate.gql.query import Query
 from weaviate.types import TimeoutConfig, TypedClass
 
