@@ -30,6 +30,18 @@ client.query.get("Article", ["title"]).with_near_vector({"vector": [0.1], "probe
 weaviate.Client("", api="my_api")  # type: ignore[arg-type]  # pyright: ignore[reportArgumentType]
 """
 
+WITHOUT_STUB = """
+from typing import assert_type
+
+import my_api
+from library import TypedClient
+from my_api.rest.models import Meta
+
+client = TypedClient("", api=my_api)
+assert_type(client.rest.search.bm25(), Meta)
+client.rest.search.bm26()  # mistake
+"""
+
 START = """\
 import my_api
 from newer import Article, TypedClient
@@ -75,7 +87,8 @@ def test_the_guide_ends_in_a_request_with_new_fields(unpacked_wheel, tmp_path):
     assert [done.stderr for done in (*others, program) if done.returncode] == []
     (message,) = server.messages
     assert (message["nearVector"]["probes"], message["ef"]) == (8, 64)
-    assert "'chance': 0.25" in program.stdout
+    assert program.stdout == "0.25\n"
+    assert not tmp_path.joinpath("library.pyi").exists()
 
 
 @pytest.mark.tools
@@ -96,3 +109,20 @@ def test_type_checkers_know_what_a_package_has_gained(tmp_path):
         messages = check(tmp_path, "program.py", "right.py", "wrong.py", "my_api/__init__.py")
 
         assert {(message.file, message.line) for message in messages} == mistakes
+
+
+@pytest.mark.tools
+@pytest.mark.parametrize("checker", ["mypy", "basedpyright", "ty", "pyrefly"])
+def test_without_a_stub_type_checkers_accept_the_guide_and_know_new_operations(checker, tmp_path):
+    pytest.importorskip(checker)
+    with newer_server(tmp_path / "proto") as server:
+        assert main(["all", "--url", server.url, "--proto", str(server.proto), "--out", str(tmp_path / "my_api")]) == 0
+        assert main(["classes", "--strict", "--url", server.url, "--out", str(tmp_path / "library.py")]) == 0
+    ((_, example),) = blocks(GUIDE, ("python no-run",))
+    (tmp_path / "example.py").write_text("\n".join(example))
+    (tmp_path / "program.py").write_text(WITHOUT_STUB)
+    mistake = WITHOUT_STUB.splitlines().index("client.rest.search.bm26()  # mistake") + 1
+
+    messages = getattr(checkers, checker)(tmp_path, "example.py", "program.py")
+
+    assert {(message.file, message.line) for message in messages if message.is_error} == {("program.py", mistake)}
