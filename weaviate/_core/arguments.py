@@ -67,7 +67,11 @@ def check_type(value: object, expected: Any, name: str) -> Any:
     """
     if isinstance(value, expected) and value is not True and value is not False:
         return value
-    types = cast("tuple[type, ...]", expected if isinstance(expected, tuple) else get_args(expected) or (expected,))
+    if isinstance(expected, tuple):
+        types = cast("tuple[type, ...]", expected)
+    else:
+        members_of_union = get_args(expected)
+        types = members_of_union or (expected,)
     if isinstance(value, bool):
         if bool in types or object in types:
             return value
@@ -85,7 +89,9 @@ def type_name(value: object) -> str:
 
 def path_text(value: object) -> Any:
     """Return a path object such as `pathlib.Path` as a string, and any other value unchanged."""
-    return os.fsdecode(cast("os.PathLike[str]", value)) if isinstance(value, os.PathLike) else value
+    if isinstance(value, os.PathLike):
+        return os.fsdecode(cast("os.PathLike[str]", value))
+    return value
 
 
 def count_text(count: int, noun: str = "object") -> str:
@@ -108,8 +114,9 @@ def class_name_of(value: object, argument: str = "class_name") -> str:
     if not isinstance(value, str):
         if value.__class__ is list and argument == "class_name":
             raise TypeError("class_name must be str, list was given: check the order of the arguments")
-        name: object = getattr(value, "__collection__", None) if isinstance(value, type) else None
-        return name if isinstance(name, str) else check_type(value, str, argument)
+        if isinstance(value, type) and isinstance(name := getattr(value, "__collection__", None), str):
+            return name
+        return check_type(value, str, argument)  # raises the usual error
     if not value:
         raise ValueError(f"{argument} is empty")
     # The server changes the first letters of a new class and its properties, and answers have those names:
@@ -146,7 +153,8 @@ def get_valid_uuid(uuid: UUID) -> str:
     try:
         return str(uuid_lib.UUID(_id_in(uuid)))
     except ValueError:
-        hint = "for a class, use class_name=; " if uuid.isidentifier() and uuid[0].isupper() else ""
+        looks_like_class = uuid.isidentifier() and uuid[0].isupper()
+        hint = "for a class, use class_name=; " if looks_like_class else ""
         raise ValueError(
             f"{uuid!r} is not a uuid, a beacon or the URL of an object: {hint}generate_uuid5 makes one from a key"
         ) from None
@@ -196,7 +204,8 @@ def target_of(beacon: str) -> tuple[str | None, str]:
     ('Article', '6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11')
     """
     parts = beacon.split("/")
-    return parts[3] if len(parts) == 5 else None, get_valid_uuid(parts[-1])
+    class_name = parts[3] if len(parts) == 5 else None  # as in weaviate://localhost/Article/UUID
+    return class_name, get_valid_uuid(parts[-1])
 
 
 def reference_source(uuid: UUID, class_name: ClassName, property_name: str) -> str:
@@ -236,7 +245,9 @@ def _squeezed(values: list[Any]) -> list[Any]:
     rows = [_squeezed(_as_list(row)) for row in values]
     if len(rows) == 1:
         return rows[0]
-    return [row[0] for row in rows] if all(len(row) == 1 for row in rows) else rows
+    if all(len(row) == 1 for row in rows):
+        return [row[0] for row in rows]
+    return rows
 
 
 class SingleRow(list[Any]):
@@ -270,7 +281,9 @@ def with_lists(value: Any) -> Any:
     if is_object(value):
         return {key: with_lists(item) for key, item in value.items()}
     if is_list(value):
-        return value if value and isinstance(value[0], float) else [with_lists(item) for item in value]
+        if value and isinstance(value[0], float):  # a vector, which is long and has no arrays inside
+            return value
+        return [with_lists(item) for item in value]
     return value.tolist() if hasattr(value, "tolist") else value
 
 
@@ -284,7 +297,9 @@ def split_vectors(vector: VectorInput) -> tuple[list[Any] | None, dict[str, list
     named = {name: get_vector(value) for name, value in without_twin(vector).items()}
     unnamed = named.pop("", None)
     named |= {name: SingleRow(values) for name, values in named.items() if is_single_row(vector[name])}
-    return unnamed, named if named or unnamed is None else None
+    if unnamed is not None and not named:
+        return unnamed, None
+    return unnamed, named
 
 
 def _as_list(vector: Any) -> list[Any]:
@@ -295,7 +310,8 @@ def _as_list(vector: Any) -> list[Any]:
     source = vector
     if not hasattr(vector, "tolist"):  # first, because `numpy()` of torch fails with gradients, bfloat16 or a GPU
         to_array = getattr(vector, "numpy", None) or getattr(vector, "to_numpy", None)
-        source = to_array() if callable(to_array) and not hasattr(vector, "to_list") else vector
+        if callable(to_array) and not hasattr(vector, "to_list"):
+            source = to_array()
     convert = getattr(source, "tolist", None) or getattr(source, "to_list", None)
     if callable(convert) and isinstance(values := convert(), list):
         return cast("list[Any]", values)

@@ -63,7 +63,11 @@ class ObjectFactory:
         return second
 
     def _remember(self, call: Call, *, certain: set[str]) -> None:
-        """Keep what a call has shown. A class that converts a field likely converts the missing amounts too."""
-        self._stored -= call.row.converted.keys()
-        self._stored |= call.typed | (self._certain & call.stored) | certain | call.row.missing_amounts_and_days
+        """Keep what a call has shown about the fields that the class converts itself."""
+        still_certain = self._certain & call.stored
+        self._stored -= call.row.converted.keys()  # for the fields of this row, the call replaces what was known
+        self._stored |= call.typed
+        self._stored |= still_certain | certain
+        # This row shows nothing about these, but a class that converts one field likely converts them too.
+        self._stored |= call.row.missing_amounts_and_days
         self._certain |= certain

@@ -126,19 +126,20 @@ class Interpreter:
                 self._value(value)
             case ast.Assign() | ast.AnnAssign() if node.value is not None:
                 result = self._value(node.value)
-                for target in node.targets if isinstance(node, ast.Assign) else [node.target]:
+                targets = node.targets if isinstance(node, ast.Assign) else [node.target]
+                for target in targets:
                     self._assign(target, result, node.value)
             case ast.AugAssign():
                 old = self._value(node.target)
                 new = values.operate(node.op, old, self._value(node.value))
-                if is_list(old) and is_list(new):
-                    old[:], new = new, old
+                if is_list(old) and is_list(new):  # `+=` changes a list in place, so its other names see that
+                    old[:] = new
+                    new = old
                 else:
                     forget(old, node)
                 self._assign(node.target, new)
             case ast.If():
-                holds = self._decide(node)
-                self._skip(node) if holds is None else self._block(node.body if holds else node.orelse)
+                self._if(node)
             case ast.With() | ast.AsyncWith():
                 for item in node.items:
                     self._assign(item.optional_vars, computed(self._value(item.context_expr)))
@@ -151,7 +152,9 @@ class Interpreter:
                 self._match(node)
             case ast.Return() | ast.Raise() | ast.Break() | ast.Continue():
                 results = [self._value(child) for child in ast.iter_child_nodes(node)]
-                raise _Exit(node, results[0] if isinstance(node, ast.Return) and results else computed())
+                if isinstance(node, ast.Return) and results:
+                    raise _Exit(node, results[0])
+                raise _Exit(node, computed())
             case ast.Import() | ast.ImportFrom():
                 self._import(node)
             case ast.FunctionDef() | ast.AsyncFunctionDef() | ast.ClassDef():
@@ -171,6 +174,15 @@ class Interpreter:
             self._way.note_binding(name, node)
         return unknown
 
+    def _if(self, node: ast.If) -> None:
+        holds = self._decide(node)
+        if holds is None:
+            self._skip(node)
+        elif holds:
+            self._block(node.body)
+        else:
+            self._block(node.orelse)
+
     def _decide(self, node: ast.If | ast.IfExp) -> bool | None:
         """Return the result of an `if` condition on this execution path, or None if both branches are to be skipped."""
         holds = self._truth(node.test)
@@ -188,11 +200,18 @@ class Interpreter:
             return None if holds is None else not holds
         if not isinstance(test, ast.BoolOp):
             return values.truth(self._value(test))
-        decisive, results = isinstance(test.op, ast.Or), [*map(self._truth, test.values)]
-        return decisive if decisive in results else None if None in results else not decisive
+        # One true operand decides an `or`, and one false operand an `and`, even if the others are unknown.
+        decisive = isinstance(test.op, ast.Or)
+        results = [self._truth(operand) for operand in test.values]
+        if decisive in results:
+            return decisive
+        if None in results:
+            return None
+        return not decisive
 
     def _loop(self, node: ast.For | ast.AsyncFor | ast.While) -> None:
-        given = self._value(node.test if isinstance(node, ast.While) else node.iter)
+        head = node.test if isinstance(node, ast.While) else node.iter
+        given = self._value(head)
         is_listed = (is_list_or_tuple(given) or is_object(given)) and len(given) <= _MOST_ITEMS
         if is_listed and not isinstance(node, ast.While):
             items = [*given]
@@ -200,7 +219,9 @@ class Interpreter:
             names = self._frame.names
             used, bound = self._frame.scope.source.names_in(node)
             has_query = any(isinstance(value, Trace) for name, value in names.items() if name in used)
-            items = [computed(given)] * (2 if has_query and self._way.choose(node) else 1)
+            items = [computed(given)]
+            if has_query and self._way.choose(node):  # a second iteration finds the clauses that the first has added
+                items *= 2
             for name, value in [*names.items()]:
                 if name in bound and not isinstance(value, (Trace, list)):
                     names[name] = computed()
@@ -248,7 +269,8 @@ class Interpreter:
         for alias in node.names:
             name = bound_by(alias) or ""
             if isinstance(node, ast.Import):
-                self._bind(name, Imported(source, alias.name if alias.asname else name))
+                module = alias.name if alias.asname else name  # `import a.b` binds the package `a`
+                self._bind(name, Imported(source, module))
             else:
                 self._bind(name, Imported(source, node.module or "", node.level, alias.name))
 
@@ -260,20 +282,14 @@ class Interpreter:
 
     def _assign(self, target: ast.expr | None, value: Any, origin: ast.expr | None = None) -> None:
         if isinstance(target, (ast.Tuple, ast.List)):
-            fits = is_list_or_tuple(value) and len(value) == len(target.elts)
-            if fits and not any(isinstance(item, ast.Starred) for item in target.elts):
-                for item, part in zip(target.elts, value, strict=True):
-                    self._assign(item, part)
-            else:
-                for item in target.elts:
-                    self._assign(
-                        getattr(item, "value", item) if isinstance(item, ast.Starred) else item, computed(value)
-                    )
-                forget(value, target)
+            self._unpack(target, value)
         elif isinstance(target, ast.Subscript):
-            container, key = self._value(target.value), self._value(target.slice)
+            container = self._value(target.value)
+            key = self._value(target.slice)
             if is_object(container) and (isinstance(key, str) or is_unknown(key)):
-                container[key if values.is_known(key) else computed(key)] = value
+                if not values.is_known(key):
+                    key = computed(key)
+                container[key] = value
             else:
                 forget([container, value], target)
         elif target is not None and (name := name_of(target)):
@@ -283,6 +299,18 @@ class Interpreter:
                 forget(value, name)
         elif target is not None:
             forget(value, target)
+
+    def _unpack(self, target: ast.Tuple | ast.List, value: Any) -> None:
+        """Evaluate `a, b = value`. Unless each name gets exactly one item, all become unknown."""
+        has_star = any(isinstance(item, ast.Starred) for item in target.elts)
+        if is_list_or_tuple(value) and len(value) == len(target.elts) and not has_star:
+            for item, part in zip(target.elts, value, strict=True):
+                self._assign(item, part)
+            return
+        for item in target.elts:
+            inner = item.value if isinstance(item, ast.Starred) else item
+            self._assign(inner, computed(value))
+        forget(value, target)
 
     # Expressions
 
@@ -298,9 +326,10 @@ class Interpreter:
                 return self._lookup.attribute(owner, node.attr)
             case ast.Call():
                 return self._call(node)
-            case ast.List() | ast.Tuple():
-                items = self._items(node.elts)
-                return items if isinstance(node, ast.List) else tuple(items)
+            case ast.List():
+                return self._items(node.elts)
+            case ast.Tuple():
+                return tuple(self._items(node.elts))
             case ast.Dict():
                 keys = [key and [self._value(key)] for key in node.keys]
                 return self._entries(list(zip(keys, node.values, strict=True)))
@@ -308,13 +337,16 @@ class Interpreter:
                 return values.joined([self._value(part) for part in node.values])
             case ast.FormattedValue():
                 value = values.as_text(self._value(node.value))
-                return computed(value) if node.format_spec or node.conversion > 0 else values.attempt(format, value)
+                if node.format_spec or node.conversion > 0:  # as in `{price:.2f}` and `{name!r}`
+                    return computed(value)
+                return values.attempt(format, value)
             case ast.BinOp():
                 return values.operate(node.op, self._value(node.left), self._value(node.right))
             case ast.Compare(ops=[kind], comparators=[right]):
                 return values.operate(kind, self._value(node.left), self._value(right))
             case ast.UnaryOp(op=ast.Not()):
-                return computed() if (holds := self._truth(node)) is None else holds
+                holds = self._truth(node)
+                return computed() if holds is None else holds
             case ast.UnaryOp(op=ast.USub(), operand=ast.Constant(value=int(number) | float(number))):
                 return -number
             case ast.BoolOp():
@@ -326,7 +358,9 @@ class Interpreter:
                     return computed(parts, default=getattr(first, "default", None) or parts[-1])
             case ast.IfExp():
                 holds = self._decide(node)
-                return self._skip(node) if holds is None else self._value(node.body if holds else node.orelse)
+                if holds is None:
+                    return self._skip(node)
+                return self._value(node.body if holds else node.orelse)
             case ast.Await():
                 return self._value(node.value)
             case ast.NamedExpr():
@@ -366,10 +400,14 @@ class Interpreter:
         entries: dict[Any, Any] = {}
         for key, node in pairs:
             value = self._value(node)
-            if key is None:
-                entries |= value if is_object(value) else {computed(value): computed()}
+            if key is None and is_object(value):
+                entries |= value
+            elif key is None:  # an unknown key stands for any number of entries
+                entries[computed(value)] = computed()
+            elif type(key[0]) in {str, int}:
+                entries[key[0]] = value
             else:
-                entries[key[0] if type(key[0]) in {str, int} else computed(key)] = value
+                entries[computed(key)] = value
         return entries
 
     def _comprehension(self, node: ast.ListComp | ast.GeneratorExp | ast.SetComp | ast.DictComp) -> Any:
@@ -381,31 +419,40 @@ class Interpreter:
         for loop in node.generators:
             self._assign(loop.target, computed(self._value(loop.iter)))
             self._items(loop.ifs)
-        items = self._items([node.key, node.value] if isinstance(node, ast.DictComp) else [node.elt])
-        self._frame.names = before
-        return [*items, computed()] if isinstance(node, (ast.ListComp, ast.GeneratorExp)) else computed()
+        sample = [node.key, node.value] if isinstance(node, ast.DictComp) else [node.elt]
+        items = self._items(sample)
+        self._frame.names = before  # the variables of a comprehension are its own
+        if isinstance(node, (ast.ListComp, ast.GeneratorExp)):
+            return [*items, computed()]
+        return computed()
 
     # Calls
 
     def _call(self, node: ast.Call) -> Any:
-        function = node.func
-        name = function.attr if isinstance(function, ast.Attribute) else name_of(function) or ""
-        owner = self._value(function.value if isinstance(function, ast.Attribute) else function)
+        is_method = isinstance(node.func, ast.Attribute)
+        if isinstance(node.func, ast.Attribute):
+            name = node.func.attr
+            owner = self._value(node.func.value)
+        else:
+            name = name_of(node.func) or ""
+            owner = self._value(node.func)
         args = self._items(node.args)
         keywords = self._entries([(item.arg and [item.arg], item.value) for item in node.keywords])
         if any(isinstance(item, ast.Starred) for item in node.args):  # the positions are not known
             keywords[computed()] = computed()
-        if query_kind(node) or (isinstance(owner, Trace) and isinstance(function, ast.Attribute)):
-            return self._record(
-                owner, BuilderCall(name, snapshot(args), snapshot(keywords), (self._frame.scope.source, node)), args
-            )
-        result = (
-            values.call_method(owner, name, args, keywords) if isinstance(function, ast.Attribute) else NotImplemented
-        )
+        if query_kind(node) or (isinstance(owner, Trace) and is_method):
+            step = BuilderCall(name, snapshot(args), snapshot(keywords), (self._frame.scope.source, node))
+            return self._record(owner, step, args)
+
+        # Try a method of a known value, then the project's own code, then a well-known function.
+        result: Any = NotImplemented
+        if is_method:
+            result = values.call_method(owner, name, args, keywords)
         if result is NotImplemented and self._way.follows(node):
-            callee = self._lookup.attribute(owner, name) if isinstance(function, ast.Attribute) else owner
-            result, owner = self._enter(callee, args, keywords), [owner, callee]
-        is_namesake = isinstance(function, ast.Attribute) and hasattr(builtins, name)  # such as `model.dict()`
+            callee = self._lookup.attribute(owner, name) if is_method else owner
+            result = self._enter(callee, args, keywords)
+            owner = [owner, callee]  # an unknown result depends on both
+        is_namesake = is_method and hasattr(builtins, name)  # such as `model.dict()`
         if result is NotImplemented and not is_namesake:
             result = values.call_function(name, args, keywords)
         if result is NotImplemented:
@@ -427,13 +474,16 @@ class Interpreter:
             owner.steps.append(step)
             return computed() if step.name in SENDS else owner
         self._way.note_query(trace)
-        return computed() if step.name in {"raw", "delete_objects"} else trace
+        if step.name in {"raw", "delete_objects"}:  # these return a response, not a builder
+            return computed()
+        return trace
 
     def _enter(self, callee: Any, args: list[Any], keywords: dict[str, Any]) -> Any:
         """Evaluate a call of a function or class that the project defines. Return `NotImplemented` if unsupported."""
         if not isinstance(callee, Defined) or callee.is_instance:
             return NotImplemented
-        node, running = callee.scope.node, self._lookup.frames.get(callee.scope)
+        node = callee.scope.node
+        running = self._lookup.frames.get(callee.scope)
         if isinstance(node, ast.ClassDef):
             forget([args, keywords], node)
             return Defined(callee.scope, is_instance=True)

@@ -85,7 +85,9 @@ def computed(*parts: Any, cause: Cause | None = None, text: str = HOLE, default:
 
     `parts` are the values that it was derived from, whose causes it inherits. `text` is the known text with holes.
     """
-    value = Computed(text if text.strip(HOLE) else HOLE)
+    if not text.strip(HOLE):  # several holes say no more than one
+        text = HOLE
+    value = Computed(text)
     value.causes = causes_of(parts) if parts else set()
     value.default = default if type(default) is str else getattr(default, "default", None)
     if isinstance(default, Computed):
@@ -100,7 +102,8 @@ def leaves(value: Any) -> Iterator[Any]:
 
     For a recorded query, yield the `Trace` itself and then the values in its arguments.
     """
-    spend(1 + len(value) // STEP_LENGTH if isinstance(value, (str, bytes)) else 1)
+    length = len(value) if isinstance(value, (str, bytes)) else 0
+    spend(1 + length // STEP_LENGTH)
     if is_object(value):
         value = [*value, *value.values()]
     if isinstance(value, Trace):
@@ -135,8 +138,15 @@ def is_unfinished(value: Any) -> bool:
     """
     spend()
     if is_list_or_tuple(value) or is_object(value):
-        return not value or any(map(is_unfinished, value.values() if is_object(value) else value))
+        return not value or any(map(is_unfinished, _contents(value)))
     return isinstance(value, Trace)
+
+
+def _contents(container: Any) -> list[Any]:
+    """Return the values of a dict, or the items of a list or tuple."""
+    if is_object(container):
+        return list(container.values())
+    return list(container)
 
 
 def can_be_changed(value: Any) -> bool:
@@ -152,8 +162,11 @@ def can_be_changed(value: Any) -> bool:
 def truth(value: Any) -> bool | None:
     """Return `bool(value)`, or None if the result is unknown without running the program."""
     if is_list_or_tuple(value) or is_object(value):
-        return None if value and all(map(is_unknown, value)) else bool(value)
-    return None if is_unknown(value) else bool(value)
+        if value and all(map(is_unknown, value)):  # an unknown item may stand for no item at all
+            return None
+    elif is_unknown(value):
+        return None
+    return bool(value)
 
 
 def forget(value: Any, cause: Cause) -> None:
@@ -162,7 +175,7 @@ def forget(value: Any, cause: Cause) -> None:
     if isinstance(value, Trace):
         value.steps.append(BuilderCall("", [computed(cause=cause)], {}))
     elif is_list_or_tuple(value) or is_object(value):
-        for item in [*(value.values() if is_object(value) else value)]:
+        for item in _contents(value):
             forget(item, cause)
         if is_list(value):
             value[:] = [computed(cause=cause)]
@@ -176,9 +189,13 @@ def snapshot(value: Any) -> Any:
     spend()
     if is_object(value):
         return {key: snapshot(item) for key, item in value.items()}
+    if is_list(value):
+        return list(map(snapshot, value))
     if is_list_or_tuple(value):
-        return (list if is_list(value) else tuple)(map(snapshot, value))
-    return Trace([*value.steps]) if isinstance(value, Trace) else value
+        return tuple(map(snapshot, value))
+    if isinstance(value, Trace):
+        return Trace([*value.steps])
+    return value
 
 
 def attempt(function: Callable[..., Any], *args: Any, **keywords: Any) -> Any:
@@ -186,7 +203,9 @@ def attempt(function: Callable[..., Any], *args: Any, **keywords: Any) -> Any:
     with suppress(ArithmeticError, AttributeError, LookupError, MemoryError, TypeError, ValueError):
         result = function(*args, **keywords)
         _count(result)
-        return computed(args, keywords, text=result) if type(result) is str and HOLE in result else result
+        if type(result) is str and HOLE in result:  # string functions return a plain `str`, without the causes
+            return computed(args, keywords, text=result)
+        return result
     return computed(args, keywords)
 
 
@@ -224,20 +243,28 @@ def operate(kind: ast.operator | ast.cmpop, left: Any, right: Any) -> Any:
     if isinstance(kind, ast.Mod) and isinstance(left, str) and not is_unknown(left):
         return _formatted(left, (right,) * len(re.findall("%[^%]", left.replace("%%", ""))))
     if isinstance(kind, ast.Add):
-        sides = [
-            [side] if is_unknown(side) and is_list(other) else side for side, other in ((left, right), (right, left))
-        ]
-        return attempt(operator.add, *sides)
+        # What is added to a list is a list too, so an unknown value stands for its items.
+        if is_unknown(left) and is_list(right):
+            left = [left]
+        elif is_unknown(right) and is_list(left):
+            right = [right]
+        return attempt(operator.add, left, right)
     if isinstance(kind, (ast.Is, ast.IsNot)) and right is None and not is_unknown(left):
         return (left is None) == isinstance(kind, ast.Is)
     function = _OPERATORS.get(type(kind))
-    return attempt(function, left, right) if function and is_known([left, right]) else computed(left, right)
+    if function and is_known([left, right]):
+        return attempt(function, left, right)
+    return computed(left, right)
 
 
 def _formatted(template: Any, values: Any) -> Any:
-    given: Any = {key: as_text(item) for key, item in values.items()} if is_object(values) else as_text(values)
-    if type(values) is tuple:
+    """Evaluate `template % values`."""
+    if is_object(values):
+        given: Any = {key: as_text(item) for key, item in values.items()}
+    elif type(values) is tuple:
         given = tuple(map(as_text, values))  # pyright: ignore[reportUnknownArgumentType]
+    else:
+        given = as_text(values)
     if not is_known(values):  # a hole is not a number
         template = computed(template, text=re.sub(r"(?<!%)%(\(\w+\))?[\d.]*[dfir]", r"%\1s", template))
     if _WIDE_FIELD.search(template):
@@ -247,32 +274,43 @@ def _formatted(template: Any, values: Any) -> Any:
 
 def item_of(container: Any, key: Any) -> Any:
     """Return `container[key]`, or `NotImplemented` if unknown parts of the container or key hide the item."""
-    is_clear = is_known(key) and not is_unknown(container) and not isinstance(container, Computed)
-    if is_clear and (is_list_or_tuple(container) or is_object(container)):
-        is_clear = not any(map(is_unknown, container))
-    return attempt(operator.getitem, container, key) if is_clear else NotImplemented
+    if not is_known(key) or is_unknown(container) or isinstance(container, Computed):
+        return NotImplemented
+    if (is_list_or_tuple(container) or is_object(container)) and any(map(is_unknown, container)):
+        return NotImplemented
+    return attempt(operator.getitem, container, key)
 
 
 def call_method(receiver: Any, name: str, args: list[Any], keywords: dict[str, Any]) -> Any:
     """Evaluate a method call on a string, list or dict. Return `NotImplemented` if the call is not supported."""
     if isinstance(receiver, str) and not is_unknown(receiver) and name in _TEXT_METHODS:
-        if name == "format":
-            args, keywords = [*map(as_text, args)], {key: as_text(value) for key, value in keywords.items()}
-            return _attempt_text(_format_without_attributes, receiver, *args, **keywords)
-        if name != "join" and not is_known(args[:1]):
-            return NotImplemented
-        return _attempt_text(getattr(str, name), receiver, *args, **keywords)
-    if name in {"extend", "update"} and args and is_unknown(args[0]):
-        args = [[args[0]] if name == "extend" else {computed(args[0]): computed()}]
+        return _call_text_method(receiver, name, args, keywords)
+    if args and is_unknown(args[0]):  # it stands for any number of items or entries
+        if name == "extend":
+            args = [[args[0]]]
+        elif name == "update":
+            args = [{computed(args[0]): computed()}]
     if is_list(receiver) and name in {"append", "copy", "extend", "insert"} and is_known(args[:-1]):
         _count(args)
         return attempt(getattr(receiver, name), *args)
     if is_object(receiver) and name in {"copy", "items", "keys", "update", "values"}:
         result = attempt(getattr(receiver, name), *args, **keywords)
-        return result if name in {"copy", "update"} or is_unknown(result) else [*result]
+        if name in {"copy", "update"} or is_unknown(result):
+            return result
+        return list(result)  # the interpreter knows lists, but no views of a dict
     if is_object(receiver) and name in {"get", "setdefault"} and is_known([*receiver, *args[:1]]):
         return attempt(getattr(receiver, name), *args)
     return NotImplemented
+
+
+def _call_text_method(receiver: str, name: str, args: list[Any], keywords: dict[str, Any]) -> Any:
+    if name == "format":
+        args = [as_text(value) for value in args]
+        keywords = {key: as_text(value) for key, value in keywords.items()}
+        return _attempt_text(_format_without_attributes, receiver, *args, **keywords)
+    if name != "join" and not is_known(args[:1]):
+        return NotImplemented
+    return _attempt_text(getattr(str, name), receiver, *args, **keywords)
 
 
 def default_of(name: str, args: Sequence[Any], keywords: Mapping[str, Any]) -> Any:
@@ -314,7 +352,9 @@ def call_function(name: str, args: list[Any], keywords: dict[str, Any]) -> Any:
     if name in _FUNCTIONS and is_known([args, keywords]):
         # An indent can be huge, and means nothing in a query.
         return _attempt_text(_FUNCTIONS[name], *args, **{key: keywords[key] for key in keywords if key != "indent"})
-    return computed(args, keywords) if name in _FUNCTIONS or name in READERS else NotImplemented
+    if name in _FUNCTIONS or name in READERS:  # the result is unknown, but the arguments stay as they are
+        return computed(args, keywords)
+    return NotImplemented
 
 
 _LONGEST_TEXT = 20_000_000
