@@ -1,5 +1,6 @@
 """The documentation site: it builds without a warning, its reference is complete, and a browser shows it well."""
 
+import html
 import http.server
 import inspect
 import re
@@ -108,6 +109,23 @@ def test_the_reference_has_every_class_that_a_public_method_returns(described):
             returned = set(re.findall(r"\w+", str(function.__annotations__.get("return"))))
             variables = {each for each in returned if isinstance(function.__globals__.get(each), TypeVar)}
             assert missing & returned - variables == set(), name
+
+
+@pytest.mark.parametrize(
+    ("method", "result"),
+    [
+        ("iterate", "Iterator[A] | Iterator[JsonObject]"),
+        ("export", "Export[A] | Export[JsonObject]"),
+        ("get", "A | list[A] | JsonObject | None"),
+    ],
+)
+def test_the_reference_shows_the_typed_results_of_reads(site, method, result):
+    page = site.joinpath("api", "objects.html").read_text("utf-8")
+    (signature,) = re.findall(rf'(?s)<dt [^>]*id="weaviate.data.DataObject.{method}">(.*?)</dt>', page)
+    text = html.unescape(re.sub("<.*?>", "", signature))
+
+    assert "class_name: str | type[A]" in text
+    assert f"→ {result}" in text
 
 
 class Handler(http.server.SimpleHTTPRequestHandler):
