@@ -416,6 +416,30 @@ def test_a_late_copy_of_a_reference_is_reported_if_the_response_to_its_retry_was
     assert (server.references.total(), [item.stored for item in batch.failed_references]) == (2, [None])
 
 
+@pytest.mark.parametrize(("fault", "seconds", "waits"), [("reset", 1, False), ("reset", 61, True), ("504", 1, True)])
+def test_a_late_write_is_expected_only_if_a_proxy_may_have_timed_out(make_batch, clock, fault, seconds, waits):
+    server = FaultServer(fault)
+    server.before_batch = lambda items: clock.sleep(seconds if server.plan else 0)
+    batch = make_batch(server)
+    add(batch, IDS[0], n=1)
+    batch.flush()
+    before = clock()
+
+    add(batch, IDS[0], n=2)
+    batch.flush()
+
+    assert (clock() > before) == waits
+
+
+def test_a_reference_that_is_found_after_its_only_request_is_not_waited_for(make_batch, clock):
+    batch = make_batch(FaultServer("", "timeout stored"))
+    add(batch, *IDS[:2])
+    refer(batch, IDS[0], IDS[1])
+    batch.flush()
+
+    assert (len(clock.slept), batch.snapshot().stored) == (1, 3)
+
+
 def test_other_objects_do_not_wait_for_a_late_write(make_batch, clock):
     batch = make_batch(FaultServer("timeout stored"))
     add(batch, *IDS[:2])
