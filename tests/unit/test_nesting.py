@@ -3,7 +3,9 @@
 import pytest
 
 import weaviate
+from weaviate.connect.encoding import encode_json
 from weaviate.exceptions import QueryValueError, UnexpectedStatusCodeException
+from weaviate.gql.where import rest_where
 
 
 def deep_filter(depth):
@@ -27,7 +29,7 @@ def client(request, tmp_path):
         yield client
 
 
-@pytest.mark.parametrize("depth", [300, 3000])
+@pytest.mark.parametrize("depth", [256, 3000])
 @pytest.mark.parametrize(
     "use",
     [
@@ -41,8 +43,31 @@ def client(request, tmp_path):
 def test_a_deep_filter(client, use, depth):
     client.schema.create_class({"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]})
 
-    with pytest.raises(QueryValueError, match="nested too deeply"):
+    with pytest.raises(QueryValueError, match="nested too deeply: it may have 255 levels"):
         use(client, deep_filter(depth))
+
+
+def test_the_deepest_filter_finds_its_objects():
+    where = deep_filter(255)
+    with weaviate.Client(":memory:", additional_config=weaviate.Config(query_api="search")) as client:
+        client.batch.import_objects([{"title": "Tides"}, {"title": "Bread"}], "Article")
+
+        found = client.query.get("Article", ["title"]).with_where(where).do()
+        counted = client.query.aggregate("Article").with_where(where).with_meta_count().do()
+
+        assert found["data"]["Get"]["Article"] == [{"title": "Tides"}]
+        assert counted["data"]["Aggregate"]["Article"] == [{"meta": {"count": 1}}]
+        assert len(list(client.data_object.iterate("Article", where=where))) == 1
+        assert client.batch.update_objects("Article", {"title": "Tides"}, where=where).updated == 1
+        assert client.batch.delete_objects("Article", where)["results"]["successful"] == 1
+        assert client.query.get("Article", ["title"]).with_where(where).do()["data"]["Get"]["Article"] == []
+
+
+def test_the_deepest_filter_can_be_sent_as_graphql_and_as_json(client):
+    where = deep_filter(255)
+
+    assert client.query.get("Article", ["title"]).with_where(where).build().count("operands") == 255
+    assert encode_json(rest_where(where), "where").count(b"operands") == 255
 
 
 @pytest.mark.parametrize("depth", [126, 252, 260, 3000])

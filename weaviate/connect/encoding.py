@@ -309,7 +309,8 @@ def _checked(value: Any, name: str) -> Any:
             _checked_text(key, f"the key {key!r} of {name}"): _checked(value[key], f"{name}.{key}") for key in value
         }
     if is_list_or_tuple(value):
-        return [_checked(item, f"{name}[{index}]") for index, item in enumerate(value)]
+        paths = (f"{name}[{index}]" for index in range(len(value)))
+        return list(map(_checked, value, paths))  # a comprehension takes a frame for each level of a filter
     try:
         plain = _plain(value)
     except TypeError as error:

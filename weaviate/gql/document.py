@@ -328,7 +328,10 @@ def _print_object(node: ObjectValueNode) -> str:
 
 
 def _print_list(node: ListValueNode) -> str:
-    return "[" + ",".join([_PRINTERS[type(item)](item) for item in node.values]) + "]"
+    items: list[str] = []
+    for item in node.values:  # a comprehension takes a frame for each level of a filter
+        items.append(_PRINTERS[type(item)](item))  # noqa: PERF401
+    return "[" + ",".join(items) + "]"
 
 
 def _print_vector(node: VectorValueNode) -> str:
