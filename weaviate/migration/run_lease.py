@@ -39,6 +39,7 @@ if TYPE_CHECKING:
     from weaviate._server.catalog import Inventory
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow, Steps
+    from weaviate.types import JsonObject
 
 T = TypeVar("T")
 
@@ -54,9 +55,11 @@ _HEARTBEAT_SECONDS = 2.0
 _JOIN_SECONDS = 2.0
 _POLL_SECONDS = 1.0
 
-_SILENT_POLLS = 15
-"""The polls without a new heartbeat after which a run counts as dead. No clocks are compared, and an outage of the
-server does not count."""
+_DEAD_SECONDS = 10
+"""The age of its last heartbeat at which a run counts as dead."""
+
+_WATCHED_POLLS = 5
+"""The polls for which even an old heartbeat is watched, because nodes and proxies can have different clocks."""
 
 _ELECTION_SECONDS = 1.0
 _ELECTION_TRIPS = 4
@@ -138,10 +141,18 @@ class RunLease:
             heartbeat = None if owner == _starting(name) else (yield from read_record(name, _HEARTBEAT_UUID))
             silent_polls = silent_polls + 1 if (owner, heartbeat) == last_sign else 0
             last_sign = owner, heartbeat
-            if silent_polls == _SILENT_POLLS:
+            silent_seconds = silent_polls * _POLL_SECONDS
+            if silent_polls >= _WATCHED_POLLS and max(silent_seconds, self._age(heartbeat)) >= _DEAD_SECONDS:
                 self._dead_owners.add(owner)
                 return
             yield Pause(_POLL_SECONDS)
+
+    def _age(self, heartbeat: JsonObject | None) -> float:
+        """Return the seconds that have at least passed since a heartbeat on the server's clock, or 0 without one."""
+        if heartbeat is None:
+            return 0.0
+        earliest, _ = self._connection.apis.server_time()
+        return (earliest - int(heartbeat["lastUpdateTimeUnix"])) / 1000
 
     def _beat(self, is_over: threading.Event, has_stopped: threading.Event) -> Steps[None]:
         try:
