@@ -17,7 +17,14 @@ from weaviate.exceptions import MigrationError
 
 pytestmark = pytest.mark.tools
 
-COMMITS = {"0.3.0": "ea5e825", "0.4.0": "265f0a5", "0.6.0": "9b1c168", "0.7.0": "1ee997f2", "0.8.0": "d6c31c67"}
+COMMITS = {
+    "0.3.0": "ea5e825",
+    "0.4.0": "265f0a5",
+    "0.6.0": "9b1c168",
+    "0.7.0": "1ee997f2",
+    "0.8.0": "d6c31c67",
+    "0.9.0": "8a7eadad",
+}
 PROGRAM = """
 import sys
 from itertools import count
@@ -79,6 +86,11 @@ def of_0_8_0(tmp_path_factory):
     return interrupt(tmp_path_factory.mktemp("checkpoints"), "0.8.0", 1)
 
 
+@pytest.fixture(scope="module")
+def of_0_9_0(tmp_path_factory):
+    return interrupt(tmp_path_factory.mktemp("checkpoints"), "0.9.0", 1)
+
+
 def opened(file, folder):
     return weaviate.Client(path=shutil.copy(file, folder))
 
@@ -89,7 +101,8 @@ def objects(client, name="Article", tenant=None):
 
 
 @pytest.mark.parametrize(
-    ("fixture", "least"), [("interrupted", 50), ("in_format_2", 25), ("of_0_7_0", 50), ("of_0_8_0", 50)]
+    ("fixture", "least"),
+    [("interrupted", 50), ("in_format_2", 25), ("of_0_7_0", 50), ("of_0_8_0", 50), ("of_0_9_0", 50)],
 )
 def test_every_checkpoint_continues(fixture, least, request, tmp_path):
     files = sorted(request.getfixturevalue(fixture).glob("*.db"))

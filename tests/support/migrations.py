@@ -7,7 +7,7 @@ import pytest
 
 import weaviate
 from tests.support.definitions import ONE, TWO
-from tests.support.stand_ins import ScriptedLocalMode, answer, connection_over
+from tests.support.stand_ins import Clock, ScriptedLocalMode, answer, connection_over
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.connect.transport import Response
 from weaviate.exceptions import MigrationError
@@ -150,6 +150,39 @@ class Remote(Scene):
         if not self.lines or self.lines[-1] != line:
             self.lines.append(line)
         return self.respond(line, request.content or b"", lambda **changes: send(replace(request, **changes), deadline))
+
+
+class Worker(Clock):
+    """A process with a connection to the server of a scene. Its pauses take no time, and call `on_poll`."""
+
+    def __init__(self, scene, script=None, on_poll=lambda: None):
+        super().__init__()
+        self.scene, self.on_poll = scene, on_poll
+        self.network = ScriptedLocalMode(script)
+        self.network.local = scene.server
+
+    def sleep(self, seconds):
+        super().sleep(seconds)
+        if seconds == 1:
+            self.on_poll()
+
+    def apply(self, wanted=WANTED, **options):
+        connection = connection_over(self.network, clock=self)
+        connection.server_version, connection.apis.choice = "1.39.0", "graphql"
+        return Schema(connection).apply(wanted, alias=self.scene.alias, **options)
+
+
+def kill_at(scene, part):
+    crashed = []
+
+    def crash(request, send):
+        if crashed or part in f"{request.method} {request.target} {(request.content or b'').decode()}":
+            crashed.append(request)
+            raise Crash
+        return send(request)
+
+    with pytest.raises(Crash):
+        Worker(scene, crash).apply()
 
 
 class RefusedIndex(Remote):

@@ -142,17 +142,26 @@ class RunLease:
             silent_polls = silent_polls + 1 if (owner, heartbeat) == last_sign else 0
             last_sign = owner, heartbeat
             silent_seconds = silent_polls * _POLL_SECONDS
-            if silent_polls >= _WATCHED_POLLS and max(silent_seconds, self._age(heartbeat)) >= _DEAD_SECONDS:
+            if heartbeat is not None and silent_polls >= _WATCHED_POLLS:
+                age = yield from self._age(name, heartbeat)
+                silent_seconds = max(silent_seconds, age)
+            if silent_seconds >= _DEAD_SECONDS:
+                LOG.warning(
+                    "The run that was changing %s has stopped. If a proxy still holds one of its writes, that may "
+                    "undo later changes to objects and tenants.",
+                    name,
+                )
                 self._dead_owners.add(owner)
                 return
             yield Pause(_POLL_SECONDS)
 
-    def _age(self, heartbeat: JsonObject | None) -> float:
-        """Return the seconds that have at least passed since a heartbeat on the server's clock, or 0 without one."""
-        if heartbeat is None:
-            return 0.0
-        earliest, _ = self._connection.apis.server_time()
-        return (earliest - int(heartbeat["lastUpdateTimeUnix"])) / 1000
+    def _age(self, name: str, heartbeat: JsonObject) -> Flow[float]:
+        """Return the seconds that have at least passed on the server's clock since the owner's last sign of life."""
+        # A run that has just taken over has written the checkpoint, but no heartbeat yet.
+        checkpoint = (yield from read_record(name)) or heartbeat
+        last_sign: int = max(heartbeat["lastUpdateTimeUnix"], checkpoint["lastUpdateTimeUnix"])
+        now, _ = self._connection.apis.server_time()
+        return (now - last_sign) / 1000
 
     def _beat(self, is_over: threading.Event, has_stopped: threading.Event) -> Steps[None]:
         try:

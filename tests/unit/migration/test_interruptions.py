@@ -8,7 +8,18 @@ import pytest
 
 import weaviate
 from tests.support.definitions import ONE, THREE, TWO
-from tests.support.migrations import CONVERTED, FORBIDDEN, OLD, WANTED, Crash, OldServer, Scene, each_way, once
+from tests.support.migrations import (
+    CONVERTED,
+    FORBIDDEN,
+    OLD,
+    WANTED,
+    Crash,
+    OldServer,
+    Scene,
+    crash_at,
+    each_way,
+    once,
+)
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException, WeaviateBaseError
 
@@ -183,3 +194,14 @@ def test_a_class_that_a_crash_left_without_an_index_is_created_again(name, monke
     client.schema.apply(WANTED)
 
     assert [item["properties"] for item in client.data_object.iterate("Article")] == [{"words": 1}]
+
+
+def test_a_refill_resumes_in_the_middle_of_a_tenant(monkeypatch):
+    monkeypatch.setattr("weaviate.migration.object_transfer.PAGE_SIZE", 1)
+    scene = Scene("refill", "a")
+    crash_at(scene, f'"class":"Article","id":"{TWO}"')
+    assert list(scene.objects()) == [ONE]
+
+    scene.apply()
+
+    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)

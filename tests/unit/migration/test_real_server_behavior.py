@@ -2,6 +2,7 @@
 
 import json
 import re
+import time
 from dataclasses import replace
 from uuid import UUID
 
@@ -365,6 +366,21 @@ def test_of_two_writes_at_the_switch_the_later_one_wins():
 
     assert scene.objects() == {ONE: ({"words": 6}, [6.0]), TWO: ({"words": 5}, [5.0])}
     assert scene.is_tidy()
+
+
+def test_an_object_that_was_written_again_in_the_hidden_class_wins():
+    scene = HiddenClass()
+
+    def write_in_turn():
+        scene.client.data_object.create({"words": "5"}, "Hidden", ONE, [5.0])
+        time.sleep(0.002)  # the times of objects are in milliseconds
+        scene.client.data_object.replace({"words": 6}, "Article", ONE, [6.0])
+        time.sleep(0.002)
+        scene.client.data_object.replace({"words": "7"}, "Hidden", ONE, [7.0])
+
+    scene.apply(after=once("PUT /v1/aliases/Article ", write_in_turn))
+
+    assert scene.objects()[ONE] == ({"words": 7}, [7.0])
 
 
 def test_only_the_part_of_a_query_that_failed_for_an_alias_is_asked_again():

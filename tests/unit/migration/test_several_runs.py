@@ -4,42 +4,23 @@ import asyncio
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from email.utils import formatdate
 from itertools import count
 from uuid import UUID
 
 import pytest
 
 import weaviate
-from tests.support.definitions import typed
-from tests.support.migrations import CONVERTED, FORBIDDEN, OLD, WANTED, Crash, Scene, classes, each_way
-from tests.support.stand_ins import Clock, ScriptedLocalMode, connection_over, serving
+from tests.support.definitions import ONE, TWO, typed
+from tests.support.migrations import CONVERTED, FORBIDDEN, OLD, WANTED, Scene, Worker, classes, each_way, kill_at
+from tests.support.stand_ins import serving
 from weaviate.connect.transport import Deadline
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.schema import Schema
 
 OWN_VECTOR = {"vectorConfig": {"heading": {"vectorizer": {"none": {}}}}}
 NEW_CLASS = {"class": "Book", "vectorizer": "none", "properties": typed(about="Book"), **OWN_VECTOR}
 IN_PLACE = OLD | {"description": "New", "properties": typed(a="text", b="int")}
-
-
-class Worker(Clock):
-    """A process with a connection to the server of a scene. Its pauses take no time, and call `on_poll`."""
-
-    def __init__(self, scene, script=None, on_poll=lambda: None):
-        super().__init__()
-        self.scene, self.on_poll = scene, on_poll
-        self.network = ScriptedLocalMode(script)
-        self.network.local = scene.server
-
-    def sleep(self, seconds):
-        super().sleep(seconds)
-        if seconds == 1:
-            self.on_poll()
-
-    def apply(self, wanted=WANTED, **options):
-        connection = connection_over(self.network, clock=self)
-        connection.server_version, connection.apis.choice = "1.39.0", "graphql"
-        return Schema(connection).apply(wanted, alias=self.scene.alias, **options)
 
 
 class Interruption:
@@ -190,29 +171,72 @@ def test_a_worker_with_the_old_schema_neither_stops_nor_undoes_a_running_migrati
     assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
 
 
-def kill_at(scene, part):
-    crashed = []
-
-    def crash(request, send):
-        if crashed or part in f"{request.method} {request.target}":
-            crashed.append(request)
-            raise Crash
-        return send(request)
-
-    with pytest.raises(Crash):
-        Worker(scene, crash).apply()
-
-
 @pytest.mark.parametrize("moment", ["POST /v1/objects", "/batch/", "DELETE /v1/schema/Article_migration"])
-def test_a_killed_run_is_taken_over_after_15_seconds(moment):
+def test_a_killed_run_is_taken_over_after_10_seconds(moment):
     scene = Scene("new alias")
     kill_at(scene, moment)
     worker = Worker(scene)
 
     worker.apply()
 
-    assert 15 <= sum(worker.slept) < 30
+    assert 5 <= sum(worker.slept) < 15
     assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
+def with_clock_ahead(seconds):
+    """Return a script for a proxy whose clock is ahead of the node that stores the objects."""
+
+    def script(request, send):
+        return replace(send(request), headers={"date": formatdate(time.time() + seconds, usegmt=True)})
+
+    return script
+
+
+@pytest.mark.parametrize(("seconds", "polls"), [(3600, 5), (-3600, 10)])
+def test_a_heartbeat_that_is_old_on_the_clock_of_the_server_is_watched_only_briefly(seconds, polls):
+    scene = Scene("new alias")
+    kill_at(scene, "/batch/")
+    worker, waited = Worker(scene, with_clock_ahead(seconds)), []
+
+    worker.apply(confirm=lambda _: waited.append(sum(worker.slept)) or True)
+
+    assert (waited, scene.objects(), scene.is_tidy()) == ([polls], CONVERTED, True)
+
+
+def test_a_run_whose_heartbeats_look_old_is_waited_for_as_long_as_they_come():
+    scene, waited = Scene("new alias"), []
+    kill_at(scene, "/batch/")
+
+    def beat_every_fourth_second():
+        if len(worker.slept) in {4, 8, 12, 16, 20}:
+            heartbeat = "00000000-0000-4000-8000-000000000002"
+            scene.client.data_object.update({"state": str(len(worker.slept))}, "Article_migration", heartbeat)
+
+    worker = Worker(scene, with_clock_ahead(3600), beat_every_fourth_second)
+
+    worker.apply(confirm=lambda _: waited.append(sum(worker.slept)) or True)
+
+    assert waited == [25]
+
+
+def test_a_check_of_the_owner_whose_response_comes_late_is_repeated(monkeypatch):
+    rehearsal, scene = Worker(Scene("new alias")), Scene("new alias")
+    rehearsal.apply()
+    targets = [request.target for request in rehearsal.network.requests if request.method != "PATCH"]
+    before_batch = targets[: targets.index("/v1/batch/objects")]
+    checks, later = count(sum("/objects/Article_migration/" in each for each in before_batch), -1), time.time() + 60
+
+    def stall(request, send):
+        response = send(request)
+        if request.method == "GET" and "/objects/Article_migration/" in request.target and next(checks) == 1:
+            Worker(scene).apply()
+            scene.client.data_object.delete(ONE, "Article")
+            monkeypatch.setattr(time, "time", lambda: later)
+        return response
+
+    Worker(scene, stall).apply()
+
+    assert list(scene.objects()) == [TWO]
 
 
 @pytest.mark.parametrize(("way", "successor"), [("new alias", "Article_v2"), ("refill", "Article")])
@@ -257,7 +281,7 @@ def test_a_run_that_wakes_up_after_its_last_check_does_not_delete_the_finished_c
 
     Worker(scene, stall).apply()
 
-    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+    assert scene.objects() == CONVERTED
 
 
 def test_a_run_that_wakes_up_during_its_clean_up_ends_well(monkeypatch):

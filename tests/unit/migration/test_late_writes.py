@@ -1,0 +1,254 @@
+"""A proxy holds back one write of a migration, and delivers it after the migration has ended."""
+
+import re
+import threading
+import time
+from contextlib import suppress
+
+import pytest
+
+from tests.support.definitions import ONE, TWO
+from tests.support.migrations import AFTER_REFILL, CONVERTED, OLD, Crash, Scene, Worker, classes, each_way, kill_at
+from tests.support.stand_ins import answer
+from weaviate import Tenant
+from weaviate.connect.transport import Deadline
+from weaviate.exceptions import MigrationError, WeaviateBaseError, WeaviateConnectionError, WeaviateTimeoutError
+
+DELETE_OF_CLASS = "DELETE /v1/schema/Article "
+FREEZE = 'PUT /v1/schema/Article/shards/a {"status":"READONLY"}'
+
+
+def text_of(request):
+    return f"{request.method} {request.target} {(request.content or b'').decode()}"
+
+
+def is_write(request):
+    return request.method != "GET" and "graphql" not in request.target
+
+
+class Proxy:
+    """Holds back the first write for which `is_chosen(request)` is true.
+
+    The run that sent it "times out", "is killed", or "stalls" until another run has finished and the write has landed.
+    """
+
+    def __init__(self, scene, is_chosen, fate, monkeypatch):
+        self.scene, self.is_chosen, self.fate, self.monkeypatch = scene, is_chosen, fate, monkeypatch
+        self.held, self.errors, self.edited = None, [], None
+        self.lock = threading.RLock()
+
+    def __call__(self, request, send):
+        with self.lock:  # the other threads of the run share its fate
+            if self.held and self.fate == "is killed":
+                raise Crash
+            if self.held or not is_write(request) or not self.is_chosen(request):
+                return send(request)
+            self.held = request
+            if self.fate == "times out":
+                raise WeaviateTimeoutError("no response")
+            if self.fate == "is killed":
+                raise Crash
+            later = time.time() + 60
+            self.monkeypatch.setattr(time, "time", lambda: later)
+            return self.finish_and_deliver()
+
+    def migrate(self, script=None):
+        try:
+            Worker(self.scene, script).apply()
+        except WeaviateBaseError as error:
+            self.errors.append(" ".join([str(error), *getattr(error, "__notes__", ())]))
+
+    def finish_and_deliver(self):
+        """Let another run finish if the name does not lead to the new class yet. Edit its objects, and deliver."""
+        scene = self.scene
+        if self.fate != "times out" or "has the new schema" not in "".join(self.errors):
+            self.migrate()
+        scene.client.data_object.replace({"words": 7}, "Article", ONE, [7.0], tenant=scene.tenant)
+        self.edited = scene.objects()
+        return scene.server.send(self.held, Deadline())
+
+    def run(self):
+        with suppress(Crash):
+            self.migrate(self)
+        if self.held and self.fate != "stalls":
+            self.finish_and_deliver()
+
+
+def holding(scene, part, fate, monkeypatch):
+    proxy = Proxy(scene, lambda request: part in text_of(request), fate, monkeypatch)
+    proxy.run()
+    assert proxy.held
+    return proxy
+
+
+def uuids_by_class(scene):
+    """Return the uuids in each class that has the tenant of the scene."""
+    found = {}
+    for name in classes(scene):
+        with suppress(WeaviateBaseError):
+            found[name] = {item["id"] for item in scene.client.data_object.iterate(name, tenant=scene.tenant)}
+    return found
+
+
+def takes_writes(scene):
+    with suppress(WeaviateBaseError):
+        return bool(scene.client.data_object.create({}, "Article", tenant=scene.tenant))
+    return False
+
+
+def writes_of(way, tenant):
+    """Return each write of a migration as a function that recognizes it: by its kind, and its number among these."""
+
+    def kind_of(request):
+        is_heartbeat = request.method == "PATCH" and request.target.endswith("2")
+        return None if is_heartbeat else (request.method, request.template, b"Incomplete" in (request.content or b""))
+
+    def chooser(kind, number):
+        seen = []
+
+        def is_chosen(request):
+            seen.append(kind_of(request))
+            return seen.count(kind) == number
+
+        return is_chosen
+
+    rehearsal = Worker(Scene(way, tenant))
+    rehearsal.apply()
+    kinds = [kind for request in rehearsal.network.requests if is_write(request) and (kind := kind_of(request))]
+    # The request for the free name is repeated for as long as the delete takes, so the numbers are limited.
+    numbers = {kind: min(kinds.count(kind), 20 if kind[0] == "PATCH" else 6) for kind in kinds}
+    return [chooser(kind, number) for kind, last in numbers.items() for number in range(1, last + 1)]
+
+
+@pytest.mark.exhaustive
+@each_way
+@pytest.mark.parametrize("tenant", [None, "a"])
+@pytest.mark.parametrize("fate", ["times out", "is killed", "stalls"])
+def test_whichever_write_lands_late_nothing_is_lost_in_silence(way, tenant, fate, monkeypatch, caplog):
+    held = 0
+    for is_chosen in writes_of(way, tenant):
+        caplog.clear()
+        scene = Scene(way, tenant)
+        proxy = Proxy(scene, is_chosen, fate, monkeypatch)
+
+        proxy.run()
+
+        if proxy.held is None:
+            continue
+        held += 1
+        write = text_of(proxy.held)[:200]
+        assert any(uuids >= {ONE, TWO} for uuids in uuids_by_class(scene).values()), write
+        said = " ".join([*proxy.errors, *([] if fate == "times out" else caplog.messages)])
+        if DELETE_OF_CLASS in write and way == "refill":
+            assert "Article_v2 is kept" in caplog.text
+            continue
+        if scene.objects() != proxy.edited:
+            assert re.search("would undo|may undo", said), write
+        if not takes_writes(scene):
+            assert "apply the schema again, which undoes it" in said, write
+            Worker(scene).apply()
+            assert takes_writes(scene), write
+    assert held > 15
+
+
+@pytest.mark.parametrize("fate", ["times out", "is killed", "stalls"])
+def test_the_copy_of_a_refill_is_kept_while_a_delete_of_the_class_may_land(fate, monkeypatch, caplog):
+    scene = Scene("refill")
+
+    proxy = holding(scene, DELETE_OF_CLASS, fate, monkeypatch)
+
+    assert uuids_by_class(scene)["Article_v2"] == {ONE, TWO}
+    assert "schema.delete_class('Article_v2')" in caplog.text
+    assert len(proxy.errors) == (fate != "is killed")
+
+
+@pytest.mark.parametrize("way", ["new alias", "refill"])
+def test_giving_up_keeps_the_copy_while_a_delete_of_the_class_may_land(way):
+    scene = Scene(way)
+    kill_at(scene, DELETE_OF_CLASS)
+
+    Worker(scene).apply(OLD)
+
+    assert uuids_by_class(scene) == {"Article": {ONE, TWO}, "Article_v2": {ONE, TWO}}
+
+
+def test_a_run_that_resumes_after_the_delete_has_landed_leaves_nothing_behind():
+    scene = Scene("refill")
+    kill_at(scene, AFTER_REFILL)
+
+    Worker(scene).apply()
+
+    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
+@pytest.mark.parametrize("fate", ["times out", "is killed"])
+def test_the_next_run_frees_a_tenant_that_a_late_request_has_made_read_only(fate, monkeypatch):
+    scene = Scene("refill", "a")
+    proxy = holding(scene, FREEZE, fate, monkeypatch)
+    assert "apply the schema again, which undoes it" in proxy.errors[0]
+
+    Worker(scene).apply()
+
+    assert (takes_writes(scene), scene.is_tidy(), scene.tenants()) == (True, True, {"a": "HOT", "z": "COLD"})
+
+
+def test_a_run_that_was_taken_over_freezes_no_further_tenant_and_frees_the_last_one(monkeypatch):
+    scene, freezes, later = Scene("refill", "a"), [], time.time() + 60
+    scene.client.schema.update_class_tenants("Article", [Tenant("z")])
+
+    def stall(request, send):
+        if request.content == b'{"status":"READONLY"}':
+            freezes.append(request)
+            with suppress(MigrationError):
+                Worker(scene).apply()
+            Worker(scene).apply()
+            monkeypatch.setattr(time, "time", lambda: later)
+        return send(request)
+
+    Worker(scene, stall).apply()
+
+    statuses = {shard["status"] for shard in scene.client.schema.get_class_shards("Article")}
+    assert (len(freezes), statuses, scene.is_tidy()) == (1, {"READY"}, True)
+
+
+def failing_once(failure, then=()):
+    """Return a script that ends the first batch with `failure`, and the next requests with those of `then`."""
+    waiting = [failure, *then]
+
+    def script(request, send):
+        has_begun = len(waiting) <= len(then)
+        if not waiting or request.method == "PATCH" or not (has_begun or "/batch/" in request.target):
+            return send(request)
+        outcome = waiting.pop(0)
+        if isinstance(outcome, Exception):
+            raise outcome
+        return outcome
+
+    return script
+
+
+@pytest.mark.parametrize(
+    "failure", [WeaviateTimeoutError("late"), WeaviateConnectionError("cut"), answer(502), answer(504)]
+)
+def test_a_run_with_an_unanswered_batch_finishes_and_says_what_may_be_undone(failure):
+    scene = Scene("new alias")
+
+    with pytest.raises(MigrationError, match=r"was carried out.*\(POST /batch/objects\)\. They would undo"):
+        Worker(scene, failing_once(failure)).apply()
+
+    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
+def test_with_writers_accepted_an_unanswered_batch_is_only_logged(caplog):
+    Worker(Scene("new alias"), failing_once(answer(504))).apply(accept=["writers"])
+
+    assert "They would undo" in caplog.text
+
+
+def test_a_batch_that_ended_with_the_server_is_no_risk():
+    scene, refused = Scene("new alias"), WeaviateConnectionError("refused")
+    refused.sent = False
+
+    Worker(scene, failing_once(WeaviateConnectionError("cut"), then=[refused])).apply()
+
+    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)

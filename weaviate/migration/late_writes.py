@@ -1,0 +1,93 @@
+"""Writes that come too late: those of a run that was taken over, and those that got no response and may still land."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from weaviate.connect.flow import Concurrent, Send, Together, intercept
+from weaviate.connect.operations import Operation
+from weaviate.connect.repeatable import may_be_timeout
+from weaviate.connect.startup import READY
+from weaviate.connect.transport import QUERY_PATHS
+from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
+from weaviate.migration.checkpoints import SERVER_ERRORS
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from weaviate.connect.flow import Flow, FlowStep, Steps
+    from weaviate.connect.retry import Outcome
+    from weaviate.connect.transport import Request, Response
+
+T = TypeVar("T")
+
+
+def while_owner(flow: Flow[T], check_owner: Callable[[], Flow[None]]) -> Flow[T]:
+    """Run a flow, and before each of its writes `check_owner()`, which raises if another run has taken over."""
+
+    def send(step: FlowStep) -> Flow[Response]:
+        if isinstance(step, Concurrent):
+            step = replace(step, flows=[while_owner(each, check_owner) for each in step.flows])
+        elif isinstance(step, Operation) and _is_write(step.method, step.path):
+            try:
+                yield from check_owner()
+            except SERVER_ERRORS:
+                if step.body != {"status": "READY"}:  # a class must become writable even if the checkpoint is down
+                    raise
+        return (yield step)
+
+    return intercept(flow, send)
+
+
+class UnansweredWrites:
+    """Records the writes of a run for which the client or a proxy stopped waiting, even if a retry succeeded."""
+
+    def __init__(self) -> None:
+        self._timed_out: set[str] = set()
+        self._cut_off: set[str] = set()
+
+    def watch(self, steps: Steps[T]) -> Steps[T]:
+        """Run steps, and record their unanswered writes."""
+        return intercept(steps, self._send)
+
+    def describe(self) -> str:
+        """Return the sentences that say what these writes may undo, or "" if there are none."""
+        requests = ", ".join(sorted(self._timed_out | self._cut_off))
+        if not requests:
+            return ""
+        return (
+            f"Some requests got no response, and may still reach the server ({requests}). They would undo what "
+            "programs have changed or deleted by then. Restart any proxy that may hold them, before programs write."
+        )
+
+    def _send(self, step: Any) -> Steps[Any]:
+        if isinstance(step, Together):
+            step = replace(step, steps=[self.watch(each) for each in step.steps])
+        if not isinstance(step, Send):
+            return (yield step)
+        try:
+            response = yield step
+        except WeaviateConnectionError as error:
+            self._record(step.request, error)
+            raise
+        self._record(step.request, response)
+        return response
+
+    def _record(self, request: Request, outcome: Outcome) -> None:
+        if isinstance(outcome, WeaviateConnectionError):
+            is_down = not outcome.sent
+            is_cut_off = not isinstance(outcome, WeaviateTimeoutError)
+        else:
+            is_down = request.template == READY.template and outcome.status_code >= 500
+            is_cut_off = outcome.status_code == 502
+        if is_down:  # a server that has stopped explains the lost connections, and its requests have ended with it
+            self._cut_off.clear()
+        elif may_be_timeout(outcome) and _is_write(request.method, request.template):
+            requests = self._cut_off if is_cut_off else self._timed_out
+            requests.add(f"{request.method} {request.template}")
+
+
+def _is_write(method: str, template: str) -> bool:
+    """Return True for a write, except an update of the checkpoint, which is the only PATCH of a migration."""
+    return method not in {"GET", "HEAD", "PATCH"} and template not in QUERY_PATHS
