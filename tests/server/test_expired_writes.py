@@ -5,6 +5,7 @@ A write by a filter reaches every stored match, except those that an update woul
 
 import asyncio
 import time
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import nullcontext
 from datetime import UTC, datetime, timedelta
 from email.utils import formatdate
@@ -121,6 +122,7 @@ WRITES = {
     "create a dict": lambda client, memory: client.data_object.create({"text": "new"}, memory, uuid_of(0)),
     "skip": lambda client, memory: client.batch.import_objects(rows(0), memory, if_exists="skip"),
     "upsert": lambda client, memory: client.batch.update_objects(memory, rows(0), upsert=True),
+    "replace": lambda client, memory: client.data_object.replace(memory(uuid=uuid_of(0), text="new"), upsert=True),
 }
 EACH_WRITE = pytest.mark.parametrize("write", WRITES.values(), ids=WRITES)
 
@@ -354,6 +356,29 @@ def test_a_key_that_may_not_delete_is_told_of_the_expiry(admin, url):
             client.batch.update_objects(memory, rows(0) + rows(1, until=tomorrow()), upsert=True)
 
     assert numbers(admin.data_object.iterate(memory)) == [1, 2, 3]
+
+
+def test_without_the_permission_to_delete_an_upsert_of_one_object_renews_it_if_it_can(admin, url):
+    by_date, by_creation = all_expired(admin, "until"), all_expired(admin, "_creationTimeUnix")
+
+    with weaviate.Client(url, key_for(admin, by_date)) as client:
+        client.data_object.replace(by_date(uuid=uuid_of(0), n=9), upsert=True)
+    with weaviate.Client(url, key_for(admin, by_creation)) as client:
+        with pytest.raises(weaviate.WeaviateBaseError, match="expired.* permission delete_data"):
+            client.data_object.replace(by_creation(uuid=uuid_of(0), n=9), upsert=True)
+
+    assert numbers(admin.data_object.iterate(by_date)) == [9]
+    assert stored(admin, by_creation, "n") == [0, 1, 2, 3]
+
+
+def test_callers_that_upsert_the_same_expired_object_at_once_all_succeed(admin):
+    memory = all_expired(admin, "until")
+    objects = [memory(uuid=uuid_of(n), n=9) for n in range(4) for _ in range(4)]
+
+    with ThreadPoolExecutor(4) as threads:
+        list(threads.map(lambda each: admin.data_object.replace(each, upsert=True), objects))
+
+    assert numbers(admin.data_object.iterate(memory)) == [9] * 4
 
 
 # Filters
