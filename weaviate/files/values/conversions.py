@@ -107,7 +107,9 @@ def value_reader(data_type: str, notation: Notation) -> Reader | None:
     """Return a function that converts values of any Python type to `data_type`. Returns None for text types."""
     if data_type in TEXT_TYPES:
         return None
-    read_item = value_reader(data_type[:-2], notation.inner) if data_type.endswith("[]") else None
+    read_item = None
+    if data_type.endswith("[]"):
+        read_item = value_reader(data_type.removesuffix("[]"), notation.inner)
     return partial(_read_value, cell_reader(data_type, notation), read_item, data_type)
 
 
@@ -123,6 +125,7 @@ def converter(data_type: str, kind: type, notation: Notation, *, is_file: bool) 
     read = value_reader(data_type, notation)
     if read and kind is list and not is_file and data_type in _NUMBER_LISTS:
         fitting = _NUMBER_LISTS[data_type]
+        # A list of numbers may be long, and checking its types is faster than reading each item.
         return lambda items: items if fitting.issuperset(map(type, items)) else read(items)
     return read
 
@@ -161,8 +164,11 @@ class NestedReader:
                 field = given if read is None else read(given)
             except ValueError as error:
                 raise ValueError(f"{path}.{name} is {shortened(given)}, expected {error}") from None
-            if field is not None or given is None:
-                converted[name] = self._nested[name].read(field, f"{path}.{name}") if name in self._nested else field
+            if field is None and given is not None:  # a blank text, or one such as "n/a"
+                continue
+            if name in self._nested:
+                field = self._nested[name].read(field, f"{path}.{name}")
+            converted[name] = field
         return converted
 
     def _reader(self, name: str, kind: type) -> Reader | None:
@@ -200,11 +206,15 @@ def _read_cell(parse: Reader, data_type: str, cell: str) -> Any:
 
 def _expected(data_type: str) -> str:
     """Describe the valid values of a data type, for an error message."""
+    if data_type == "text[]":
+        return 'a list such as ["sea", "tides"]'
     if data_type.endswith("[]"):
-        return 'a list such as ["sea", "tides"]' if data_type == "text[]" else f"{data_type}: a list as in JSON"
+        return f"{data_type}: a list as in JSON"
     if data_type in _EXPECTED:
         return _EXPECTED[data_type]
-    return f"{data_type} as JSON" if data_type in PRIMITIVE_TYPES else "a uuid, or a JSON list of beacons"
+    if data_type in PRIMITIVE_TYPES:
+        return f"{data_type} as JSON"
+    return "a uuid, or a JSON list of beacons"
 
 
 def _parser(data_type: str, notation: Notation) -> Reader:
@@ -212,9 +222,8 @@ def _parser(data_type: str, notation: Notation) -> Reader:
         return notation.numbers(data_type, notation.is_inner)
     if data_type.endswith("[]"):
         return partial(_read_list, value_reader(data_type.removesuffix("[]"), notation.inner))
-    if data_type == "phoneNumber":
-        return lambda cell: {"input": cell.strip()} if cell.strip().startswith("+") else read_structure(cell)
     parsers: dict[str, Reader] = {
+        "phoneNumber": _read_phone_number,
         "boolean": lambda cell: _BOOLEANS[cell.strip().lower()],
         "date": partial(read_date, order=notation.date_order) if notation.date_order else read_date,
         VECTOR: partial(_read_list, None),
@@ -230,7 +239,8 @@ def _read_value(read_cell: Reader, read_item: Reader | None, data_type: str, val
     if kind is str:
         return read_cell(value)
     if kind is float:
-        return int(value) if data_type == "int" and value.is_integer() and abs(value) < _INT64_LIMIT else value
+        is_int = data_type == "int" and value.is_integer() and abs(value) < _INT64_LIMIT
+        return int(value) if is_int else value
     if kind is int:
         if data_type == "boolean" and value in {0, 1}:
             return bool(value)
@@ -251,7 +261,16 @@ def _read_list(read_item: Reader | None, cell: str) -> list[Any]:
     items = read_structure(cell)
     if not is_list(items):
         raise TypeError(cell)
-    return items if read_item is None else [read_item(item) for item in items]
+    if read_item is None:
+        return items
+    return [read_item(item) for item in items]
+
+
+def _read_phone_number(cell: str) -> Any:
+    text = cell.strip()
+    if text.startswith("+"):  # any other number needs its country, and so an object
+        return {"input": text}
+    return read_structure(cell)
 
 
 def _read_reference(cell: str) -> Any:
@@ -271,12 +290,16 @@ def read_structure(cell: str) -> Any:
         if not text.startswith(("[", "{", "(")):
             raise
         value = read_literal(text)
-        return list(cast("tuple[Any, ...]", value)) if isinstance(value, tuple) else value
+        if isinstance(value, tuple):
+            return list(cast("tuple[Any, ...]", value))
+        return value
 
 
 def named_vectors(value: Any) -> JsonObject:
     """Return a dict of vectors by name, from a mapping or a JSON string. Names whose vector is None are left out."""
-    vectors = _read_cell(read_structure, "object", value) if isinstance(value, str) else value
+    vectors = value
+    if isinstance(value, str):
+        vectors = _read_cell(read_structure, "object", value)
     if vectors is None or (isinstance(vectors, float) and math.isnan(vectors)):
         return {}
     if not is_mapping(vectors):
@@ -329,7 +352,9 @@ def checked(test: Test, expected: str, read: Reader | None = None) -> Reader:
 
     def check(value: Any) -> Any:
         if not test(value):
-            raise ValueError(_CLEAR_NUMBER if read and _is_unclear(read, value) else expected)
+            if read and _is_unclear(read, value):
+                raise ValueError(_CLEAR_NUMBER)
+            raise ValueError(expected)
         return read(value) if read else value
 
     return check
@@ -363,16 +388,31 @@ def fit_test(definition: JsonObject | None, *, keeps_digits: bool) -> Test:
     if data_type == "object":
         return _object_test(definition, keeps_digits=keeps_digits)
     if data_type in _FIELDS:
-        return lambda value: (
-            value.keys() <= _FIELDS[data_type] if is_object(value) else value.__class__ not in _JSON_TYPES
-        )
+        return partial(_has_only_fields, _FIELDS[data_type])
     if data_type in _STRING_TESTS:
-        test = _STRING_TESTS[data_type]
-        return lambda value: test(value) if isinstance(value, str) else value.__class__ not in _JSON_TYPES
+        return partial(_is_fitting_string, _STRING_TESTS[data_type])
     others = _JSON_TYPES.difference(_PYTHON_TYPES.get(data_type, _JSON_TYPES))
     if keeps_digits and int not in others:
-        return lambda value: not loses_digits(value) if value.__class__ is int else value.__class__ not in others
+        return partial(_is_exact_number, others)
     return lambda value: value.__class__ not in others
+
+
+def _has_only_fields(fields: set[str], value: Any) -> bool:
+    if is_object(value):
+        return value.keys() <= fields
+    return value.__class__ not in _JSON_TYPES
+
+
+def _is_fitting_string(test: Test, value: Any) -> object:
+    if isinstance(value, str):
+        return test(value)
+    return value.__class__ not in _JSON_TYPES
+
+
+def _is_exact_number(other_types: frozenset[type], value: Any) -> bool:
+    if value.__class__ is int:
+        return not loses_digits(value)
+    return value.__class__ not in other_types
 
 
 def _list_test(item: JsonObject, *, keeps_digits: bool) -> Test:
