@@ -1,0 +1,118 @@
+"""The requests by which imports and migrations add references whose targets were missing, and their interruptions."""
+
+from uuid import UUID
+
+import pytest
+
+import weaviate
+from tests.support.definitions import prop
+from tests.support.migrations import FORBIDDEN, Crash
+from tests.support.stand_ins import ScriptedLocalMode
+
+ONE, TWO, DELETED = (str(UUID(int=number)) for number in (1, 2, 3))
+PAGE = {
+    "class": "Page",
+    "invertedIndexConfig": {"indexNullState": True},
+    "properties": [prop("title", "text"), prop("rank", "int"), prop("parent", "Page")],
+}
+ROOT = {"id": TWO, "title": "root"}
+
+
+def child(*parents):
+    return {"id": ONE, "title": "child", "parent": list(parents)}
+
+
+def client_with_pages(server, definition=PAGE):
+    client = weaviate.Client(":memory:", transport=server)
+    client.schema.create_class(definition)
+    return client
+
+
+def parents_of_child(client):
+    properties = client.data_object.get_by_id(ONE, class_name="Page")["properties"]
+    return [each["beacon"][-36:] for each in properties.get("parent", ())]
+
+
+def reference_requests(server):
+    return [request.method for request in server.requests if "references" in request.target.lower()]
+
+
+def test_references_to_stored_objects_go_with_their_object():
+    server = ScriptedLocalMode()
+    client = client_with_pages(server)
+    client.batch.import_objects([ROOT], "Page", uuid="id")
+
+    client.batch.import_objects([child(TWO, TWO)], "Page", uuid="id")
+
+    assert parents_of_child(client) == [TWO, TWO]
+    assert reference_requests(server) == []
+
+
+@pytest.mark.parametrize(("has_index", "method"), [(True, "PUT"), (False, "POST")])
+def test_a_later_target_takes_one_request_and_no_second_embedding(has_index, method):
+    embedded = []
+
+    def vectorize(texts):
+        embedded.extend(texts)
+        return [[1.0, len(text)] for text in texts]
+
+    server = ScriptedLocalMode(vectorizer=vectorize)
+    settings = {"vectorizer": "text2vec-openai", "invertedIndexConfig": {"indexNullState": has_index}}
+    client = client_with_pages(server, PAGE | settings)
+
+    client.batch.import_objects([child(TWO), ROOT], "Page", uuid="id")
+
+    assert parents_of_child(client) == [TWO]
+    assert reference_requests(server) == [method]
+    assert len(embedded) == 2
+
+
+def test_a_row_whose_references_are_refused_fails_with_them():
+    client = client_with_pages(ScriptedLocalMode(answers={"/references/parent": FORBIDDEN}))
+
+    with pytest.warns(UserWarning, match="stored without its references, because the server refused them"):
+        result = client.batch.import_objects([child(TWO), ROOT], "Page", uuid="id")
+
+    (failed,) = result.failed
+    assert (result.stored, failed.index, failed.stored) == (1, 0, None)
+    assert failed.object["parent"] == [{"beacon": f"weaviate://localhost/Page/{TWO}"}]
+
+
+def test_a_missing_target_in_another_class_still_fails_its_row():
+    client = client_with_pages(ScriptedLocalMode())
+    client.schema.create_class({"class": "Site"})
+    client.schema.property.create("Page", prop("site", "Site"))
+
+    with pytest.warns(UserWarning, match="not stored"):
+        result = client.batch.import_objects([child(TWO) | {"site": [DELETED]}, ROOT], "Page", uuid="id")
+
+    (failed,) = result.failed
+    assert (result.stored, failed.stored) == (1, False)
+    assert failed.object.keys() == {"title", "parent", "site"}
+
+
+@pytest.mark.parametrize("parents", [[DELETED, TWO], [ONE, DELETED]])
+@pytest.mark.parametrize("last_request", [1, 2, 3, 4])
+def test_a_migration_that_is_run_again_removes_the_stand_ins(parents, last_request):
+    seen = []
+
+    def crash_in_refill(request, send):
+        if len(seen) == last_request:
+            raise Crash
+        is_refill = "/Page/" in request.target or b"localhost/Page/" + ONE.encode() + b"/" in (request.content or b"")
+        if is_refill and "references" in request.target:
+            seen.append(request)
+        return send(request)
+
+    server = ScriptedLocalMode()
+    client = client_with_pages(server)
+    client.batch.import_objects([child(*parents), ROOT], "Page", uuid="id")
+    wanted = PAGE | {"properties": [prop("title", "text"), prop("rank", "number"), prop("parent", "Page")]}
+    crashing = ScriptedLocalMode(crash_in_refill)
+    crashing.local = server.local
+    with pytest.raises(Crash):
+        weaviate.Client(":memory:", transport=crashing).schema.apply(wanted)
+
+    client.schema.apply(wanted)
+
+    assert parents_of_child(client) == parents
