@@ -14,7 +14,7 @@ from uuid import UUID
 
 from weaviate._core.arguments import is_uuid, property_name_of
 from weaviate.classes.record import Model, Ref, properties_of, uuid_of
-from weaviate.classes.relations import Nesting, ObjectList, Reference
+from weaviate.classes.relations import ObjectList, Reference
 from weaviate.classes.scalars import ListProperty
 from weaviate.types import is_list_or_tuple, is_mapping
 
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _JSON_SCALARS = frozenset({str, int, float, bool, NoneType})
-_TARGETS = (Model, Ref, UUID)
+_TARGETS: tuple[type, ...] = (Model, Ref, UUID)
 
 
 def encode_values(kind: type[Record], values: Mapping[Any, Any]) -> JsonObject:
@@ -48,7 +48,7 @@ def encode_value(property_: TypedProperty, value: Any) -> Any:
         return [_encode_item(property_, item) for item in value]
     if not _takes_list(property_):
         return _encode_item(property_, value)
-    if is_other_iterable(type(value)) or isinstance(value, (Decimal, *_TARGETS)):
+    if is_other_iterable(value.__class__) or isinstance(value, (Decimal, *_TARGETS)):
         return property_.encode(value)  # for a single value, this raises the constructor's error
     return value
 
@@ -80,9 +80,8 @@ def _encode_item(property_: TypedProperty, item: Any) -> Any:
         return property_.encode([item])[0] if is_target else item
     if item.__class__ in _JSON_SCALARS:
         return item
-    if isinstance(property_, Nesting):
-        nesting: Any = property_
-        return encode_values(nesting.kind, item) if is_mapping(item) else item
+    if nested := getattr(property_, "kind", None):
+        return encode_values(nested, item) if is_mapping(item) else item
     raw = property_.codec.encode(item)
     if raw is None and isinstance(item, Decimal):
         raise property_.wrong_type(item, property_.codec.expected)
