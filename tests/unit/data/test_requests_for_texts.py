@@ -8,6 +8,7 @@ import pytest
 
 import weaviate
 from tests.support.stand_ins import URL, ScriptedLocalMode, client_by
+from weaviate.local.server_settings import Settings
 
 A_PDF = {"path": ["source"], "operator": "Equal", "valueText": "a.pdf"}
 
@@ -40,6 +41,18 @@ def test_deletions_by_a_field_read_only_the_class_and_only_once():
         client.batch.delete_objects("File", A_PDF, dry_run=True)
 
     assert [request.method for request, _ in exchanges] == ["GET", "DELETE", "DELETE"]
+
+
+def test_each_request_of_a_repeated_deletion_reads_the_class_anew():
+    recorder = ScriptedLocalMode(settings=Settings(maximum_results=2))
+    client = weaviate.Client(URL, transport=recorder)
+    client.schema.create_class({"class": "File", "invertedIndexConfig": {"indexNullState": True}})
+    client.batch.import_objects([{"source": "a.pdf", "page": number} for number in range(3)], "File")
+    recorder.requests.clear()
+
+    client.batch.delete_objects("File", {"path": ["source"], "operator": "IsNull", "valueBoolean": False}, all=True)
+
+    assert [request.method for request in recorder.requests] == ["GET", "DELETE", "GET", "DELETE"]
 
 
 @pytest.mark.parametrize("operator", ["Equal", "Like"])
