@@ -73,6 +73,24 @@ def vector_fields(vectors: JsonObject) -> JsonObject:
     return fields | {"vectors": named} if (named := omit(vectors, UNNAMED)) else fields
 
 
+def with_vector_names(body: JsonObject) -> JsonObject:
+    """Return an object to send, in which an unnamed vector beside named ones has the name `default`.
+
+    A class with an unnamed vector reads that name as the unnamed vector, and one that lacks it refuses the object. Sent
+    without a name, the vector would replace the only named vector of such a class (`UNNAMED_FOR_NAMED`). So the
+    server's own definition decides, at the moment of the write:
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/validation/vector_validation.go#L25-L51
+
+    >>> with_vector_names({"vector": [1.0], "vectors": {"large": [2.0]}})
+    {'vectors': {'default': [1.0], 'large': [2.0]}}
+    """
+    named = vectors_of(body)
+    unnamed = named.pop(UNNAMED, None)
+    if unnamed is None or all(vector == unnamed for vector in named.values()):  # no other vector can be lost
+        return body
+    return omit(body, "vector") | {"vectors": {DEFAULT_VECTOR: unnamed} | body["vectors"]}
+
+
 def vector_column(name: str) -> str:
     """Return the column of a vector in rows and tables: `vector`, or `vectors.NAME`."""
     return NAMED_VECTOR + name if name else "vector"

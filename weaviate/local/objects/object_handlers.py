@@ -54,7 +54,7 @@ def validate(server: ServerState, request: LocalRequest) -> LocalResponse:
     check_id(body.get("id"))
     parse_uuid(body.get("id") or "")
     collection = server.store.require(body.get("class") or "")
-    convert_vectors(body, collection)
+    convert_vectors(body, collection, server.store)
     convert_properties(body, collection, server.store)
     return LocalResponse(200)
 
