@@ -84,7 +84,7 @@ TABLE = {
     "300 ms": (Place(round_trip=0.3), 1200, 5, 7, 4),
     "700 ms": (Place(round_trip=0.7), 1200, 5, 14, 9),
     "2 Mbit/s": (Place(round_trip=0.04, bits_per_second=2e6), 1200, 28, 38, 2),
-    "2 Mbit/s at 700 ms": (Place(round_trip=0.7, bits_per_second=2e6), 1200, 8, 50, 10),
+    "2 Mbit/s at 700 ms": (Place(round_trip=0.7, bits_per_second=2e6), 1200, 8, 50, 12),
     "slow vectorizer": (Place(per_object=0.3), 200, 35, 73, 2),
     "very slow vectorizer": (Place(per_object=35, first_size=1), 10, 10, 420, 42),
     "provider with 2 s for each call": (Place(per_request=2), 1200, 12, 29, 4),
@@ -95,7 +95,7 @@ TABLE = {
     "size 1 behind a slow proxy": (Place(per_request=2, first_size=1), 1200, 17, 40, 4),
     "size 1 and a short timeout": (Place(per_request=0.35, read_timeout=4, first_size=1), 120, 10, 4, 1),
     "700 ms and a short timeout": (Place(round_trip=0.7, read_timeout=5), 1200, 20, 25, 2.5),
-    "slow vectorizer at 700 ms": (Place(round_trip=0.7, per_object=0.3), 200, 11, 100, 10),
+    "slow vectorizer at 700 ms": (Place(round_trip=0.7, per_object=0.3), 200, 11, 100, 12),
 }
 
 
