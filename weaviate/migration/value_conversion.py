@@ -76,7 +76,7 @@ class ObjectConverter:
         if None in items or (len(items) > 1 and not takes_list):
             raise LossyValueError(f"{path}: {value!r:.80} can't be converted to {' or '.join(new['dataType'])}")
         if not items:
-            return items if kind.endswith("[]") else None
+            return items if takes_list else None
         return items if takes_list else items[0]
 
     def _item(self, value: Any, old: JsonObject, new: JsonObject, path: str) -> Any:
