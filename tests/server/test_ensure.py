@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from tests.support.definitions import ONE, classes_like, stored, typed
-from tests.support.servers import wait_until_writable
+from tests.support.servers import NEWEST, wait_until_writable
 
 pytestmark = pytest.mark.filterwarnings("error:schema.ensure")
 
@@ -20,6 +20,7 @@ def nested(**kinds):
     return {"name": "details", "dataType": ["object"], "nestedProperties": typed(**kinds)}
 
 
+@pytest.mark.not_for(f"{NEWEST}_asyncio", reason="threads share the client")
 def test_workers_create_classes_that_refer_to_each_other_and_add_properties_at_once(client, name):
     other = f"{name}Other"
     first = [

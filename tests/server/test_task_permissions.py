@@ -134,12 +134,17 @@ def change_class(task):
     assert (stored["description"], len(stored["properties"])) == ("Notes", 4)
 
 
-def apply_in_place(task):
+def ensure_existing(task):
+    task.client.schema.ensure(definition(task.name, task.tenant))
+
+
+def change_in_place(task):
     wanted = definition(task.name, task.tenant)
-    task.admin.schema.delete_class(task.name)
-    task.client.schema.apply(wanted)
-    task.client.schema.apply(wanted | {"properties": [*wanted["properties"], prop("stars", "int")]})
-    assert len(task.admin.schema.get(task.name)["properties"]) == 4
+    for change in (task.client.schema.ensure, task.client.schema.apply):
+        task.admin.schema.delete_class(task.name)
+        change(wanted)
+        change(wanted | {"properties": [*wanted["properties"], prop("stars", "int")]})
+        assert len(task.admin.schema.get(task.name)["properties"]) == 4
 
 
 def delete_class(task):
@@ -197,7 +202,8 @@ TASKS = {
     "Create a class": partial(create_class, has_reference=False),
     "Create a class with cross-references": partial(create_class, has_reference=True),
     "Add a property, or change a setting": change_class,
-    "`schema.apply` that creates a class or changes it in place": apply_in_place,
+    "`schema.ensure` with nothing to add": ensure_existing,
+    "`schema.ensure` or `schema.apply` that creates a class or changes it in place": change_in_place,
     "Delete a class": delete_class,
     "List tenants": list_tenants,
     "Add a tenant": add_tenant,
