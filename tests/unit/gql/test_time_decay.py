@@ -1,0 +1,28 @@
+"""The server drops a duration that it can't read without an error, so the client warns."""
+
+import pytest
+
+import weaviate
+
+
+def boost(**durations):
+    condition = {"timeDecay": {"property": "publishedAt", "scale": "7d", **durations}}
+    with weaviate.Client(":memory:") as client:
+        return client.query.get("Article", ["title"]).with_boost({"conditions": [condition]}).build()
+
+
+@pytest.mark.parametrize("scale", ["4w", "1y", "30 days", "1d12h", "7D", "0d", "-1h", "7"])
+def test_a_scale_that_has_no_effect_warns_and_is_sent(scale):
+    with pytest.warns(UserWarning, match=f"scale is '{scale}', so the server ignores.*d, h, m, s and ms"):
+        assert f'scale:"{scale}"' in boost(scale=scale)
+
+
+def test_an_offset_that_has_no_effect_warns():
+    with pytest.warns(UserWarning, match="offset is '1w', so the server ignores the offset"):
+        boost(offset="1w")
+
+
+@pytest.mark.parametrize("scale", ["28d", "1.5d", "36h", "1h30m", "500ms"])
+@pytest.mark.parametrize("offset", ["0", "0d", "2h"])
+def test_durations_of_the_server_do_not_warn(scale, offset):
+    assert f'scale:"{scale}"' in boost(scale=scale, offset=offset)
