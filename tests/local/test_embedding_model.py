@@ -190,6 +190,42 @@ def test_a_download_that_left_no_list_of_files_loads_without_a_network(tmp_path)
 
 
 @pytest.mark.tools
+def test_a_whole_model_does_not_wait_for_a_hub_that_is_down(tmp_path):
+    (cache_weights_and_tokenizer(tmp_path) / "snapshots" / COMMIT / "tokenizer_config.json").write_text("{}")
+    requests = []
+
+    class Down(QuietHandler):
+        def do_GET(self):
+            requests.append(self.path)
+            self.close_connection = True
+
+        do_HEAD = do_GET
+
+    with running(WebServer(Down)) as hub:
+        done = embed_with_cache(tmp_path, {"HF_ENDPOINT": hub.url, "HF_HUB_OFFLINE": "0"})
+
+    assert json.loads(done.stdout) == pytest.approx([0.6, 0.8])
+    assert len([path for path in requests if "tests/words" in path]) == 1
+
+
+def test_a_list_of_files_that_an_older_library_ignores_shows_a_missing_pooling(tmp_path, monkeypatch):
+    cached = cache_weights_and_tokenizer(tmp_path)
+    folder = cached / "snapshots" / COMMIT
+    (folder / "tokenizer_config.json").write_text("{}")
+    (cached / "trees").mkdir()
+    (cached / "trees" / f"{COMMIT}.json").write_text(json.dumps({"files": {"1_Pooling/config.json": {}}}))
+
+    def offline(*_, **__):
+        raise ConnectionError
+
+    monkeypatch.setattr("huggingface_hub.snapshot_download", lambda *_, **__: str(folder))
+    monkeypatch.setattr("huggingface_hub.get_session", offline)
+
+    with pytest.raises(OSError, match="may be only partly in the cache"):
+        ModelVectorizer("tests/words")
+
+
+@pytest.mark.tools
 def test_the_command_serves_a_downloaded_model_without_a_network(tmp_path):
     known_to_be_absent = cache_weights_and_tokenizer(tmp_path) / ".no_exist" / COMMIT
     (known_to_be_absent / "1_Pooling").mkdir(parents=True)

@@ -21,6 +21,8 @@ DEFAULT_MODEL = "Xenova/all-MiniLM-L6-v2"
 _WEIGHTS = ("onnx/model.onnx", "model.onnx")
 _SETTINGS = ("tokenizer_config.json", "modules.json", "sentence_bert_config.json", "1_Pooling/config.json")
 _FILES = (*(f"{name}*" for name in _WEIGHTS), "tokenizer.json", *_SETTINGS)  # large models continue in model.onnx_data
+_POOLING_FILES = ("modules.json", "1_Pooling/config.json")
+_PROBE_SECONDS = 3
 _POOLING_KEYS = {"cls_token": "cls", "mean_tokens": "mean"}
 _POOLED = "sentence_embedding"
 _MOST_TOKENS = 512
@@ -139,10 +141,18 @@ def _unknown_settings(model: str, folder: Path) -> list[str]:
     """Return the files of settings that are not cached, and that the model may have. Other programs fetch only some."""
     if model == DEFAULT_MODEL:  # its settings are the defaults
         return []
-    if (folder.parent.parent / "trees" / f"{folder.name}.json").is_file():
-        return []  # newer versions of huggingface_hub keep this list of files, and have checked the folder against it
+    if listed := _listed_files(folder):
+        return [name for name in _SETTINGS if name in listed and not (folder / name).is_file()]
     look_up = _package("huggingface_hub").try_to_load_from_cache
     return [name for name in _SETTINGS if look_up(model, name, revision=folder.name) is None]
+
+
+def _listed_files(folder: Path) -> list[str]:
+    """Return all files of a cached revision, from the list that newer versions of huggingface_hub keep, or []."""
+    try:
+        return list(_settings(folder.parent.parent / "trees" / f"{folder.name}.json")["files"])
+    except (OSError, ValueError, KeyError, TypeError):
+        return []
 
 
 def _complete(model: str, folder: Path, *, needs_pooling: bool) -> None:
@@ -152,8 +162,13 @@ def _complete(model: str, folder: Path, *, needs_pooling: bool) -> None:
     """
     hub = _package("huggingface_hub")
     try:
+        # Without a network, a download retries for up to a minute. This request fails at once.
+        url = hub.hf_hub_url(model, "tokenizer.json", revision=folder.name)
+        probe = hub.get_session().head(url, timeout=_PROBE_SECONDS)
+        if probe.status_code >= 500:  # as from a proxy that has no network
+            probe.raise_for_status()
         hub.snapshot_download(model, revision=folder.name, allow_patterns=list(_FILES))
-        for name in _unknown_settings(model, folder):  # offline, that call returns as if all were well
+        for name in _unknown_settings(model, folder):
             try:
                 hub.hf_hub_download(model, name, revision=folder.name)
             except hub.errors.HfHubHTTPError as error:
@@ -170,7 +185,9 @@ def _complete(model: str, folder: Path, *, needs_pooling: bool) -> None:
 
 
 def _lacks_settings(folder: Path) -> bool:
-    """Return True if a folder has no settings at all, or lacks those of a pooling that `modules.json` lists."""
+    """Return True if a folder has no settings at all, or lacks those of a pooling that the model is known to have."""
+    if listed := _listed_files(folder):
+        return any(name in listed and not (folder / name).is_file() for name in _POOLING_FILES)
     has_pooling = any(each.get("path") == "1_Pooling" for each in _settings(folder / "modules.json"))
     expected = ["1_Pooling/config.json"] if has_pooling else _SETTINGS
     return not any((folder / name).is_file() for name in expected)
