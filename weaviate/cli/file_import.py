@@ -16,6 +16,8 @@ from weaviate.cli.connection_options import UsageError
 from weaviate.cli.run_report import json_line
 from weaviate.files.jobs.bulk_import import BulkImport, import_objects, read_rows, start_rows
 from weaviate.files.jobs.row_queue import refused_row
+from weaviate.files.values.conversions import shortened
+from weaviate.files.values.type_inference import check_container, check_storable
 from weaviate.types import is_mapping, printable
 
 if TYPE_CHECKING:
@@ -26,9 +28,10 @@ if TYPE_CHECKING:
     from weaviate.cli.run_report import RunReport
     from weaviate.client import Client
     from weaviate.files.import_report import Note
-    from weaviate.files.plan.row_reader import ReadPart
+    from weaviate.files.plan.row_reader import Destination, ReadPart
     from weaviate.files.sources import FileOptions
     from weaviate.files.sources.import_request import ImportRequest
+    from weaviate.types import JsonObject
 
 
 _SHOWN_ROWS = 5
@@ -82,8 +85,9 @@ class FileImport(BulkImport):
         for read in self._read_all():
             name, tenant = read.destination.class_name, read.destination.tenant
             for position, (values, uuid, vector) in enumerate(read.entries):
-                if isinstance(values, Exception):
-                    self._fail(refused_row(read, position, values, is_command=True))
+                error = values if isinstance(values, Exception) else _rejection(values, read.destination)
+                if error:
+                    self._fail(refused_row(read, position, error, is_command=True))
                     self.rows.counter.count_failures([(name, tenant, uuid)])
                 elif (shown := shown + 1) <= _SHOWN_ROWS:
                     vectors = vector_fields(with_lists(vector if is_mapping(vector) else {UNNAMED: vector}))
@@ -101,6 +105,20 @@ class FileImport(BulkImport):
         for line in rows.main.plan.described():
             _print(line)
         return read_rows(rows, ask, None)
+
+
+def _rejection(values: JsonObject, destination: Destination) -> ValueError | None:
+    """Return the error for a list or a dict that the server would reject. A real run leaves this check to it."""
+    known = destination.plan.properties
+    for column, name in destination.reader.properties.items():
+        value = values.get(name or "")
+        try:
+            check_storable(column, value)
+            if name in known:
+                check_container(known[name]["dataType"][0], value)
+        except ValueError as error:
+            return ValueError(f"{column} is {shortened(value)}, expected {error}")
+    return None
 
 
 def _print(line: str) -> None:

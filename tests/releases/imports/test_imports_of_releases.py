@@ -23,6 +23,11 @@ VERDICTS = [
         "0.3.0",
         ["csv: word above semicolons", "csv: word above two columns", "csv: word above tabs", "csv: word above pipes"],
     ),
+    (
+        "a header may repeat a name, and earlier releases refused the file",
+        stored({"title": "text", "title_2": "text"}, {"title": "Tides", "title_2": "Bread"}),
+        ["csv: a name twice"],
+    ),
     ("a title of several words is no more doubtful than one word", "0.3.0", ["csv: words above semicolons"]),
     (
         "0.3.0 took the first value for the header, and lost it",

@@ -250,8 +250,7 @@ def test_two_columns_with_one_name():
     frame = pd.DataFrame([["Tides", "Ann"]], columns=["name", "name"])
 
     for table in (frame, pa.table([["Tides"], ["Ann"]], names=["name", "name"])):
-        with pytest.raises(ValueError, match="two columns of the table are called 'name': rename one"):
-            batch_on(FaultServer()).import_objects(table, "Article")
+        assert properties(table) == [{"name": "Tides", "name_2": "Ann"}]
 
 
 def test_parquet_files(tmp_path):

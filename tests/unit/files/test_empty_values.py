@@ -1,8 +1,10 @@
 """What an import does with empty values in each kind of source, and what it says about them."""
 
+import json
 from datetime import UTC, datetime
 
 import pytest
+from weaviate_codegen.cli import main as codegen
 
 from tests.unit.files.inputs import CHECKSUM, IDS, update, written
 
@@ -24,8 +26,40 @@ def test_empty_fields_are_left_out_of_a_copy(books, form):
 
     books.load(written(rows, form, books.folder))
 
-    assert books.column("parts") == [[{"name": "a"}]]
+    lists = {} if form == "generator" else {"pages": []}  # a later row of a stream may have another type there
+    assert books.column("parts") == [[{"name": "a", **lists}]]
     assert rows == [{"parts": [{"name": "a", "size": None, "pages": []}]}]
+
+
+@pytest.mark.parametrize("meta", [{"page": 1, "labels": []}, {"labels": []}, {"inner": {"labels": []}}], ids=str)
+def test_nested_empty_lists_come_back_in_a_new_class(books, meta, caplog):
+    books.load(written([{"id": IDS[0], "meta": meta}], "jsonl", books.folder))
+
+    assert books.column("meta") == [meta]
+    assert "left out" not in caplog.text
+
+
+def test_a_nested_empty_list_adds_no_field_to_an_existing_property(books):
+    books.load([{"meta": {"page": 1}}])
+
+    books.load(written([{"meta": {"page": 2, "labels": []}}], "jsonl", books.folder))
+
+    assert books.column("meta") == [{"page": 1}, {"page": 2}]
+
+
+def test_the_note_on_an_empty_column_is_no_difference_of_schemas(books):
+    books.load(books.file("a.csv", "title,price\nTides,\n"), detect_types=True)
+    with_note = books.client.schema.get("Book")
+    schema = books.file("schema.json", json.dumps(with_note))
+    command = ["classes", f"--schema={schema}", f"--out={books.folder / 'made.py'}"]
+    codegen(command)
+    books.client.schema.delete_class("Book")
+    books.load(books.file("b.csv", "title,price\nTides,free\n"), detect_types=True)
+    schema.write_text(json.dumps(books.client.schema.get("Book")))
+
+    assert "was empty" in json.dumps(with_note)
+    assert not codegen([*command, "--check"])
+    assert not books.client.schema.diff({"classes": [with_note]})
 
 
 def test_a_stream_takes_the_type_from_the_first_value_with_content(books):

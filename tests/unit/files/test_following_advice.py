@@ -38,7 +38,6 @@ def properties(books):
         ("a.csv", 'v,w\n"1,99",a\n"2,49",b\n', DETECT, [{"v": 1.99, "w": "a"}, {"v": 2.49, "w": "b"}]),
         ("a.csv", "v;w\n1,5;a\n1.234.5;b\n", {"decimal": ";"}, [{"v": "1,5", "w": "a"}, {"v": "1.234.5", "w": "b"}]),
         ("a.csv", "v\n25/03/2024\n", {"date_order": "ymd", **DETECT}, [{"v": "2024-03-25T00:00:00Z"}]),
-        ("a.csv", "v,v\na,b\n", {}, [{"v": "a", "v2": "b"}]),
         ("a.csv", "Word Count,wordCount\na,b\n", {}, [{"wordCount": "a", "wordCount2": "b"}]),
         ("a.csv", "v,%\na,b\n", {}, [{"v": "a", "name": "b"}]),
         ("a.csv", "v,,w\na,b,c\n", {}, [{"v": "a", "name": "b", "w": "c"}]),

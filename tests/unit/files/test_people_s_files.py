@@ -318,7 +318,7 @@ def test_large_numbers_as_servers_write_them(stored, name):
         ("By,Ann\ntitle,price,pages\nWaves,1,2\nSalt,1,2\n", {}, r"line 1 has 2 cells and line 2 has 3.*skip_lines=1$"),
         ("Book,,Stock,\ntitle,price,pages,isSold\nWaves,1,2,t\n", {}, r"column 2 has no name.*skip_lines=1$"),
         ("title,\nWaves,deep\n", {}, r"column 2 has no name in the header, but 'deep' in line 2.*rename="),
-        ("title,title\nWaves,Salt\n", {}, r"two columns are called 'title'.*rename=\{'column 2': 'title2'\}$"),
+        ("Waves,yes,yes\nSalt,no,yes\n", {}, r"line 1 has 'yes' in several columns.*columns=\['name1', 'name2'\]$"),
         ("名前,ß\na,b\n", {}, r"no property can be called '名前' or 'ß'.*rename="),
         ("Waves,4\nSalt,5\n", {}, r"'4' can't be the name of a property.*columns=\['name1', 'name2'\]$"),
         (b"PK\x03\x04", {}, "is a ZIP archive: unpack it"),
