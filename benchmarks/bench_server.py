@@ -32,7 +32,7 @@ from typing import TYPE_CHECKING, Self
 
 import weaviate
 from benchmarks.harness import ROOT, clean_environ, environment, installed, print_table
-from benchmarks.server_client import DIMENSIONS, NOTES
+from benchmarks.server_client import DIMENSIONS, NEW_CLIENT, NOTES, REPORTS, reports
 from tests.support import servers
 from tests.support.relay import AUTHORITY, Relay
 from weaviate.embedded import EmbeddedDB
@@ -42,26 +42,37 @@ if TYPE_CHECKING:
     from collections.abc import Generator, Mapping, Sequence
 
 PRODUCTS = 30_000
+HEADER = ("", "client", "wall", "ratio", "CPU", "ratio")
+WITHOUT_SLOW_INDEXES = {
+    "vectorizer": "none",
+    "vectorIndexType": "flat",
+    "properties": [{"name": "body", "dataType": ["text"], "indexFilterable": False, "indexSearchable": False}],
+}
 TRUST = {"SSL_CERT_FILE": AUTHORITY, "GRPC_DEFAULT_SSL_ROOTS_FILE_PATH": AUTHORITY}
 
 
 @dataclass(frozen=True)
 class Work:
-    """In each round, every client runs the work `runs` times. All are idle for `pause` seconds before."""
+    """In each round, every client runs the work `runs` times. All are idle for `pause` seconds before.
+
+    With `has_new_client`, each round uses a client that has only connected and sent one search, which is not timed.
+    """
 
     name: str
     rounds: int
     runs: int = 1
     pause: float = 0
     imports: int = 0
+    deletes: int = 0
     warms_up: bool = True
+    has_new_client: bool = False
 
 
 @dataclass(frozen=True)
 class Table:
     """Works for several clients. Ratios are to the last client. With a `round_trip` in milliseconds, they use TLS.
 
-    With `has_products`, the server also has two large classes to sort.
+    With `has_products`, the server also has two large classes to sort. With `has_reports`, it has one with long texts.
     """
 
     title: str
@@ -70,6 +81,7 @@ class Table:
     has_graphql: bool = False
     round_trip: int = 0
     has_products: bool = False
+    has_reports: bool = False
 
 
 TABLES = (
@@ -120,15 +132,20 @@ TABLES = (
 
 def print_tables(tables: Sequence[Table], pattern: str = "") -> None:
     """Measure and print the works that match a pattern."""
+    for table in tables:
+        if works := [work for work in table.works if re.search(pattern, f"{table.title} {work.name}")]:
+            title, rows = measure_table(replace(table, works=works))
+            print_table(HEADER, rows, title)
+
+
+def measure_table(table: Table) -> tuple[str, list[list[str]]]:
+    """Measure the works of a table on a server of their own, and return the title and the rows."""
     release = servers.newest_release("1.39")
     if release is None:
         sys.exit("there is no binary of Weaviate 1.39: CONTRIBUTING.md says how to get it")
-    for table in tables:
-        if works := [work for work in table.works if re.search(pattern, f"{table.title} {work.name}")]:
-            with server(release, table) as (client, address), workers(table.clients, address) as clients:
-                rows = [row for work in works for row in measure(work, clients, client)]
-            title = f"Weaviate {release} {table.title}, medians in milliseconds"
-            print_table(["", "client", "wall", "ratio", "CPU", "ratio"], rows, title)
+    with server(release, table) as (client, address), workers(table.clients, address) as clients:
+        rows = [row for work in table.works for row in measure(work, clients, client)]
+    return f"Weaviate {release} {table.title}, medians in milliseconds", rows
 
 
 @contextmanager
@@ -146,6 +163,9 @@ def server(release: str, table: Table) -> Generator[tuple[weaviate.Client, list[
         fill(client)
         if table.has_products:
             fill_products(client)
+        if table.has_reports:
+            client.schema.create_class({"class": "Report", **WITHOUT_SLOW_INDEXES})
+            fill_reports(client)
         url = database.url
         if table.round_trip:
             relay = partial(Relay, round_trip=table.round_trip / 1000, tls=True, keeps_idle=True)
@@ -183,6 +203,19 @@ def fill_products(client: weaviate.Client) -> None:
         )
         assert client.batch.import_objects(products, name, progress=False).stored == PRODUCTS
     time.sleep(10)  # a sort is slower until the server has flushed its memtables
+
+
+def fill_reports(client: weaviate.Client) -> None:
+    """Store the objects to export and to delete, or those of them that are missing."""
+    rows = [properties | {"vector": vector} for properties, vector in reports()]
+    client.batch.import_objects(rows, "Report", uuid="number", vector="vector", if_exists="skip", progress=False)
+    assert count(client, "Report") == REPORTS
+
+
+def count(client: weaviate.Client, class_name: str) -> int:
+    """Return the number of objects in a class."""
+    (group,) = client.query.aggregate(class_name).with_meta_count().do()["data"]["Aggregate"][class_name]
+    return int(group["meta"]["count"])
 
 
 @contextmanager
@@ -231,7 +264,7 @@ def measure(work: Work, clients: Mapping[str, Worker], client: weaviate.Client) 
         time.sleep(work.pause)
         turn = number % len(names)
         for name in names[turn:] + names[:turn]:
-            times[name].append(run_import(work, clients[name], client) if work.imports else clients[name].run(work))
+            times[name].append(run_round(work, clients[name], client))
     medians = {name: [median(values) for values in zip(*figures, strict=True)] for name, figures in times.items()}
     their_wall, their_cpu = medians[names[-1]]
     return [
@@ -240,13 +273,32 @@ def measure(work: Work, clients: Mapping[str, Worker], client: weaviate.Client) 
     ]
 
 
+def run_round(work: Work, worker: Worker, client: weaviate.Client) -> list[float]:
+    """Prepare a round of a work, and return its wall and CPU time."""
+    if work.has_new_client:
+        worker.run(Work(NEW_CLIENT, 1))
+    if work.imports:
+        return run_import(work, worker, client)
+    if work.deletes:
+        return run_delete(work, worker, client)
+    return worker.run(work)
+
+
+def run_delete(work: Work, worker: Worker, client: weaviate.Client) -> list[float]:
+    """Run a delete, check how many objects are gone, and store them again."""
+    figures = worker.run(work)
+    if (deleted := REPORTS - count(client, "Report")) != work.deletes:
+        sys.exit(f"{work.name} deleted {deleted}")
+    fill_reports(client)
+    return figures
+
+
 def run_import(work: Work, worker: Worker, client: weaviate.Client) -> list[float]:
     """Run an import into a new class, and check that all objects are stored."""
-    client.schema.create_class({"class": "Imported", "vectorizer": "none", "vectorIndexType": "flat"})
+    client.schema.create_class({"class": "Imported", **WITHOUT_SLOW_INDEXES})
     figures = worker.run(work)
-    (stored,) = client.query.aggregate("Imported").with_meta_count().do()["data"]["Aggregate"]["Imported"]
-    if stored["meta"]["count"] != work.imports:
-        sys.exit(f"{work.name} stored {stored['meta']['count']}")
+    if (stored := count(client, "Imported")) != work.imports:
+        sys.exit(f"{work.name} stored {stored}")
     client.schema.delete_class("Imported")
     return figures
 

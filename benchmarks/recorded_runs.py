@@ -60,9 +60,8 @@ def draw(run: dict[str, Any], picture: Path) -> None:
         if {"client", "wall"} <= set(table["header"]):
             client, wall = table["header"].index("client"), table["header"].index("wall")
             rows = [row for row in table["rows"] if row[client] in run["clients"]]  # others are variants of ours
-            distance = "".join(re.findall(r", \d+ ms away", table["title"]))
             for row in rows:
-                charts.setdefault(row[0] + distance, {})[run["clients"][row[client]]] = float(row[wall])
+                charts.setdefault(row[0] + _distance(table), {})[run["clients"][row[client]]] = float(row[wall])
     charts = {work: times for work, times in charts.items() if run["clients"]["ours"] in times}
     if not charts:
         return
@@ -114,10 +113,16 @@ def with_costs(page: str, run: dict[str, Any]) -> str:
 def with_times(page: str, run: dict[str, Any], name: str) -> str:
     """Return a page with the times of a benchmark, in the table after `<!-- times: NAME -->`."""
     cells: dict[str, list[str]] = {}
-    for work, _, wall, _, cpu, _ in run["tables"][0]["rows"]:
-        cells.setdefault(work, []).append(f"{float(wall):,.1f} / {float(cpu):,.1f}")
+    for table in run["tables"]:
+        for work, _, wall, _, cpu, _ in table["rows"]:
+            cells.setdefault(work + _distance(table), []).append(f"{float(wall):,.1f} / {float(cpu):,.1f}")
     rows = "".join(f"| {work} | {' | '.join(times)} |\n" for work, times in cells.items())
     return re.sub(rf"(<!-- times: {name} -->\n\n.*\n.*\n)(?:\|.*\n)*", lambda match: match[1] + rows, page)
+
+
+def _distance(table: dict[str, Any]) -> str:
+    """Return the part of a table's title that tells the round trip, such as ", 200 ms away", or ""."""
+    return "".join(re.findall(r", \d+ ms away", table["title"]))
 
 
 def _starred(cost: str, answer: str) -> str:

@@ -18,6 +18,7 @@ from contextlib import ExitStack
 from functools import cache, partial
 from importlib import import_module
 from itertools import cycle
+from string import ascii_lowercase
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
@@ -29,6 +30,8 @@ DEPTHS = (100, 1000, 10_000)
 PAGE_SIZE = 20
 TICKET_DIMENSIONS = 128
 TICKET_FIELDS = ["title", "body"]
+REPORTS, DRAFTS = 1200, 60
+NEW_CLIENT = "from a new client to its first result"
 
 
 class Works:
@@ -39,6 +42,7 @@ class Works:
         self.vectors = cycle([[chance.gauss(0, 1) for _ in range(DIMENSIONS)] for _ in range(BATCH_SIZE)])
         self.numbers = cycle(chance.sample(range(950, 990), 40))
         self.offsets = cycle(range(7))
+        self.reports = reports()
         self.running = running
         self.runner = running.enter_context(asyncio.Runner())
 
@@ -76,6 +80,18 @@ def main() -> None:
                 works[title]()
             times = time.perf_counter() - wall, time.process_time() - cpu
             print(*(1000 * seconds / int(count) for seconds in times), flush=True)
+
+
+def reports() -> list[tuple[dict[str, Any], list[float]]]:
+    """Return the properties and vectors of objects with 3 KB of text. `DRAFTS` of them have the status "draft"."""
+    chance = random.Random(3)
+    words = ["".join(chance.choices(ascii_lowercase, k=chance.randint(3, 9))) for _ in range(2000)]
+    made: list[tuple[dict[str, Any], list[float]]] = []
+    for number in range(REPORTS):
+        status = "draft" if number < DRAFTS else "final"
+        properties = {"number": number, "status": status, "body": " ".join(chance.choices(words, k=430))}
+        made.append((properties, [chance.gauss(0, 1) for _ in range(DIMENSIONS)]))
+    return made
 
 
 def page_name(depth: int) -> str:
@@ -160,10 +176,39 @@ def _ours(shared: Works, url: str, name: str) -> dict[str, Callable[[], object]]
         "import of 2,000 objects": lambda: add_to_batch(2000),
         "import of 20,000 objects": import_objects,
         "20,000 objects added to a batch": lambda: add_to_batch(20_000),
-        "from a new client to its first result": lambda: near(shared.running.enter_context(weaviate.Client(url))).do(),
         "a search after 12 idle seconds": lambda: near().do(),
         "100 searches at once": lambda: shared.at_once(lambda: near(many).do(), 100, 100),
-        "iterate over 5,000 objects": lambda: _read_notes(client.data_object.iterate("Note")),
+        "iterate over 5,000 objects": lambda: _read(client.data_object.iterate("Note"), NOTES),
+        **_our_new_clients(shared, partial(weaviate.Client, url), near),
+    }
+
+
+def _our_new_clients(
+    shared: Works, connect: Callable[[], Any], near: Callable[[Any], Any]
+) -> dict[str, Callable[[], object]]:
+    """Return the work that connects a new client, and the works that use the newest one."""
+    clients: list[Any] = []
+
+    def new_client() -> None:
+        clients.append(shared.running.enter_context(connect()))
+        near(clients[-1]).do()
+
+    def default_batch() -> None:
+        with clients[-1].batch as batch:
+            for properties, vector in shared.reports:
+                batch.add_data_object(properties, "Imported", vector=vector)
+
+    def export() -> None:
+        _read(clients[-1].data_object.export("Report", vectors=True).to_dicts(), REPORTS)
+
+    def delete() -> None:
+        clients[-1].batch.delete_objects("Report", {"path": ["status"], "operator": "Equal", "valueText": "draft"})
+
+    return {
+        NEW_CLIENT: new_client,
+        "a default batch of 1,200 objects": default_batch,
+        "an export of 1,200 objects": export,
+        "a first delete by a filter": delete,
     }
 
 
@@ -223,16 +268,48 @@ def _version_4(shared: Works, url: str, grpc_port: int) -> dict[str, Callable[[]
         "500 searches, 50 in flight": lambda: shared.at_once(lambda: near(many), 500, 50),
         "import of 20,000 objects": import_objects,
         "20,000 objects added to a batch": import_objects,
-        "from a new client to its first result": lambda: near(connect().collections.use("Article")),
         "a search after 12 idle seconds": near,
         "100 searches at once": lambda: shared.at_once(lambda: near(many), 100, 100),
-        "iterate over 5,000 objects": lambda: _read_notes(notes.iterator()),
+        "iterate over 5,000 objects": lambda: _read(notes.iterator(cache_size=BATCH_SIZE), NOTES),
+        **_new_clients_of_version_4(shared, connect, near),
     }
 
 
-def _read_notes(notes: Iterable[object]) -> None:
-    if (count := sum(1 for _ in notes)) != NOTES:
-        sys.exit(f"{count} of {NOTES} objects were read")
+def _new_clients_of_version_4(
+    shared: Works, connect: Callable[[], Any], near: Callable[[Any], Any]
+) -> dict[str, Callable[[], object]]:
+    by_property = import_module("weaviate.classes").query.Filter.by_property
+    clients: list[Any] = []
+
+    def collection(name: str) -> Any:
+        return clients[-1].collections.use(name)
+
+    def new_client() -> None:
+        clients.append(connect())
+        near(collection("Article"))
+
+    def default_batch() -> None:
+        with collection("Imported").batch.dynamic() as batch:
+            for properties, vector in shared.reports:
+                batch.add_object(properties, vector=vector)
+
+    def export() -> None:
+        _read(collection("Report").iterator(include_vector=True, cache_size=BATCH_SIZE), REPORTS)
+
+    def delete() -> None:
+        collection("Report").data.delete_many(by_property("status").equal("draft"))
+
+    return {
+        NEW_CLIENT: new_client,
+        "a default batch of 1,200 objects": default_batch,
+        "an export of 1,200 objects": export,
+        "a first delete by a filter": delete,
+    }
+
+
+def _read(objects: Iterable[object], expected: int) -> None:
+    if (count := sum(1 for _ in objects)) != expected:
+        sys.exit(f"{count} of {expected} objects were read")
 
 
 if __name__ == "__main__":

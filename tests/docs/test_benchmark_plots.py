@@ -49,7 +49,9 @@ def test_the_tables_are_those_of_the_recorded_run():
     assert recorded_runs.with_figures(page.replace("| count |", "| outdated |"), run) == page
 
 
-@pytest.mark.parametrize(("name", "row"), [("hybrid", "a page at depth 100"), ("distant", "100 searches at once")])
+@pytest.mark.parametrize(
+    ("name", "row"), [("hybrid", "a page at depth 100"), ("distant", "100 searches at once, 200 ms away")]
+)
 def test_the_times_are_those_of_the_recorded_run(name, row):
     run = json.loads((recorded_runs.ROOT / f"benchmarks/results/{name}.json").read_text())
     page = (recorded_runs.ROOT / "docs/performance.md").read_text("utf-8")
