@@ -4,8 +4,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+import weaviate
 from tests.support.definitions import ONE, classes_like, stored, typed
-from tests.support.servers import NEWEST, wait_until_writable
+from tests.support.local_mode import IN_PROCESS
+from tests.support.servers import wait_until_writable
 
 pytestmark = pytest.mark.filterwarnings("error:schema.ensure")
 
@@ -20,8 +22,8 @@ def nested(**kinds):
     return {"name": "details", "dataType": ["object"], "nestedProperties": typed(**kinds)}
 
 
-@pytest.mark.not_for(f"{NEWEST}_asyncio", reason="threads share the client")
-def test_workers_create_classes_that_refer_to_each_other_and_add_properties_at_once(client, name):
+@pytest.mark.not_for(*IN_PROCESS, reason="several clients need a URL")
+def test_workers_create_classes_that_refer_to_each_other_and_add_properties_at_once(client, name, weaviate_url):
     other = f"{name}Other"
     first = [
         {"class": name, "properties": typed(title="text", cites=name, by=other)},
@@ -29,9 +31,13 @@ def test_workers_create_classes_that_refer_to_each_other_and_add_properties_at_o
     ]
     later = {"class": other, "properties": typed(a="text", b="int")}
 
+    def start(wanted):
+        with weaviate.Client(weaviate_url) as worker:
+            worker.schema.ensure(wanted)
+
     with ThreadPoolExecutor(4) as pool:
-        list(pool.map(client.schema.ensure, [{"classes": first}] * 4))
-        list(pool.map(client.schema.ensure, [later] * 4))
+        list(pool.map(start, [{"classes": first}] * 4))
+        list(pool.map(start, [later] * 4))
 
     assert types(client, name) == {"title": "text", "cites": name, "by": other}
     assert types(client, other) == {"wrote": name, "a": "text", "b": "int"}
