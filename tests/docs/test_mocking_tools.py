@@ -1,6 +1,7 @@
-"""The transports that the guide to testing advises for vcrpy, respx and pytest-httpx, with the real tools."""
+"""What the guide to testing advises for mocks, vcrpy, respx and pytest-httpx, with the real tools."""
 
 import asyncio
+from unittest.mock import MagicMock, create_autospec
 
 import httpx
 import httpx2
@@ -46,6 +47,12 @@ def get_meta(request):
 def server():
     with Loopback(respond(b'{"hostname": "real"}')) as server:
         yield server
+
+
+def test_a_mock_with_a_spec_has_the_methods_that_an_autospec_lacks():
+    assert hasattr(MagicMock(spec=weaviate.Client).query, "get")
+    assert not hasattr(MagicMock(spec=weaviate.Client), "queries")
+    assert not hasattr(create_autospec(weaviate.Client).query, "get")
 
 
 def test_vcrpy(get_meta, server, tmp_path):
