@@ -5,14 +5,17 @@ import pytest
 import weaviate
 from tests.support.cluster import Asked
 from tests.support.expiring_classes import DAY, create, store, uuid_of
-from tests.support.stand_ins import URL, UUID, ScriptedLocalMode
-from weaviate.exceptions import WeaviateConnectionError
+from tests.support.stand_ins import URL, UUID, ScriptedLocalMode, answer
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError
 
 pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
 
 
 class Shop(ScriptedLocalMode):
-    """Local mode that records the methods of writes. It first runs the next function of `meanwhile`, if any."""
+    """Local mode that records the methods of writes. It first runs the next function of `meanwhile`, if any.
+
+    That function may return the response.
+    """
 
     def __init__(self):
         super().__init__()
@@ -24,8 +27,8 @@ class Shop(ScriptedLocalMode):
     def script(self, request, send):
         if Asked.of(request).is_write:
             self.writes.append(request.method)
-            if self.meanwhile:
-                self.meanwhile.pop(0)()
+            if self.meanwhile and (response := self.meanwhile.pop(0)()):
+                return response
         return send(request)
 
     def save(self):
@@ -74,6 +77,18 @@ def test_an_object_that_another_caller_creates_and_deletes_again_is_created():
     shop.save()
 
     assert (shop.name(), shop.writes) == ("mine", ["PUT", "POST", "PUT", "POST"])
+
+
+def test_only_the_internal_error_of_older_servers_for_a_missing_object_leads_to_a_creation():
+    shop = Shop()
+    missing, other = ({"error": [{"message": text}]} for text in (f"no object with id '{UUID}'", "disk failure"))
+    shop.meanwhile = [lambda: answer(500, other), lambda: answer(500, missing)]
+
+    with pytest.raises(UnexpectedStatusCodeException, match="disk failure"):
+        shop.save()
+    shop.save()
+
+    assert (shop.name(), shop.writes) == ("mine", ["PUT", "PUT", "POST"])
 
 
 def test_it_does_not_wait_for_a_server_that_is_down():
