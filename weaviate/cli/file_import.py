@@ -9,7 +9,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import with_lists
-from weaviate._core.definitions import UNNAMED
+from weaviate._core.definitions import UNNAMED, data_type_of
 from weaviate._core.objects import as_row, vector_fields
 from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.cli.connection_options import UsageError
@@ -115,7 +115,7 @@ def _rejection(values: JsonObject, destination: Destination) -> ValueError | Non
         try:
             check_storable(column, value)
             if name in known:
-                check_container(known[name]["dataType"][0], value)
+                check_container(data_type_of(known[name]), value)
         except ValueError as error:
             return ValueError(f"{column} is {shortened(value)}, expected {error}")
     return None
