@@ -236,7 +236,7 @@ def compare_copies(arguments: argparse.Namespace, seconds: float) -> bool:
                 changed = case.run()
             except (AssertionError, WeaviateBaseError) as error:
                 changed = [f"fails with {type(error).__name__}: {error}"]
-            counts.update(cases=1, answers=case.asked, findings=bool(changed))
+            counts.update(cases=1, answers=case.asked, findings=int(bool(changed)))
             if changed:
                 again = f"python -m tests.programs.explore --only copies --case {number} --version {arguments.version}"
                 print(f"# COPY: {len(changed)} in case {number}. Again: {again}", *changed[:3], sep="\n", flush=True)
