@@ -17,6 +17,14 @@ pytestmark = pytest.mark.tools
 
 OLD_MODEL, NEW_MODEL = HashingVectorizer(), HashingVectorizer(1024)
 WITHOUT_GRAPHQL = {"DISABLE_GRAPHQL": "true"}
+STORE_AGAIN = """
+import sys
+from last_writer import store
+from library import Article, TypedClient
+
+with TypedClient(sys.argv[1]) as client:
+    assert store(client, list(client.data_object.iterate(Article))) == 5
+"""
 
 
 def articles(client):
@@ -28,6 +36,7 @@ def check_own_vectors(folder, url):
     projects.run(projects.command_for_a_server(projects.TUTORIAL), folder, url)
 
     follow_section("Your own vectors", folder, url)
+    run_python("-c", STORE_AGAIN, url, cwd=folder, check=True)
 
     with weaviate.Client(url) as client:
         stored = articles(client)
@@ -45,7 +54,7 @@ def test_own_vectors_in_local_mode(tmp_path):
     with serve(grpc_port=None) as local:
         check_own_vectors(tmp_path, local.url)
 
-    check_types(tmp_path, "schema.py", "fill.py", "compare.py")
+    check_types(tmp_path, "schema.py", "fill.py", "compare.py", "last_writer.py")
 
 
 @pytest.mark.starts_server(NEWEST)
