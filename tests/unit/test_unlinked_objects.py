@@ -78,6 +78,17 @@ def test_a_row_whose_references_are_refused_fails_with_them():
     assert failed.object["parent"] == [{"beacon": f"weaviate://localhost/Page/{TWO}"}]
 
 
+def test_a_reference_that_a_tenant_refuses_over_rest_fails_its_row():
+    client = client_with_pages(ScriptedLocalMode(), PAGE | {"multiTenancyConfig": {"enabled": True}})
+    client.schema.add_class_tenants("Page", [weaviate.Tenant("ada")])
+    client.batch.configure(callback=lambda _results: None)  # a callback needs the results of the REST API
+
+    with pytest.warns(UserWarning, match="stored without a reference"):
+        result = client.batch.import_objects([child(DELETED), ROOT], "Page", uuid="id", tenant="ada")
+
+    assert (result.stored, [item.uuid for item in result.failed]) == (1, [ONE])
+
+
 def test_a_missing_target_in_another_class_still_fails_its_row():
     client = client_with_pages(ScriptedLocalMode())
     client.schema.create_class({"class": "Site"})
