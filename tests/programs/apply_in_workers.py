@@ -68,7 +68,10 @@ def try_change(url, pool, kind, number, arguments):
         problems = [problem for job in jobs if (problem := job.result())]
         if contents(client, name) != expected:
             problems.append("the objects differ")
-        if len(classes := classes_like(client, name)) != len(schema["classes"]):
+        classes = classes_like(client, name)
+        if arguments.kill and kind == "refill":  # the copy is kept if the killed run had begun the switch
+            classes = [each for each in classes if each != f"{name}_v2"]
+        if len(classes) != len(schema["classes"]):
             problems.append(f"these classes are left: {classes}")
         client.schema.delete_all()
     print(f"round {number}, {kind}: {time.time() - now:.0f} s, {problems or 'ok'}", flush=True)

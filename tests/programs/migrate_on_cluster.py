@@ -39,6 +39,7 @@ CAUSES = {
     "may be lost: repeat them": "writers, during the switch",
     "--accept replicas": "replicas",
     "The old class": "old class kept",
+    "the plan was carried out": "a write without a response",
 }
 
 
@@ -56,6 +57,7 @@ class Run:
         self.url = cluster.urls[self.node if self.restart == "before" else 0]
         self.states = {generate_uuid5(number): {number} for number in range(COUNT)}
         self.number, self.acknowledged, self.is_over = COUNT, 0, threading.Event()
+        self.kept_copies = set()
 
     def call(self, method, path, body=None, node=0, **options):
         return self.http.request(method, f"{self.cluster.urls[node]}/v1{path}", json=body, **options)
@@ -134,7 +136,14 @@ class Run:
         file.write_text(json.dumps({"class": self.name, "properties": [{"name": "words", "dataType": ["int"]}]}))
         command = [sys.executable, "-m", "weaviate", "schema", "apply", file, "--url", self.url, "--yes", *more]
         command += ["--no-alias"] * (self.way == "refill")
-        return subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
+        return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+
+    def error_of(self, process):
+        """Wait for the command, and return its error. Record a copy that it keeps because a delete may land late."""
+        log, text = process.communicate()
+        assert "Traceback" not in text, text
+        self.kept_copies.update(re.findall(r"(\w+) is kept, because a request to delete", log))
+        return text if process.returncode else ""
 
     def apply_with_faults(self):
         """Run the command, kill it, and run it again. Return its error."""
@@ -149,7 +158,7 @@ class Run:
                     process = self.start()
                 else:
                     self.kill = "not reached"
-                return error_of(process)
+                return self.error_of(process)
             finally:
                 self.is_over.set()
                 for each in others:
@@ -162,7 +171,7 @@ class Run:
         may_be_lost = "may be lost: repeat them" in error
         for uuid in self.wrong() if may_be_lost else re.findall(r"^([\da-f-]{36}):", error, re.MULTILINE):
             assert self.put(uuid, next(iter(self.states[uuid])), "ALL")
-        return error_of(self.start(*["--accept", "writers"] * may_be_lost))
+        return self.error_of(self.start(*["--accept", "writers"] * may_be_lost))
 
     def wrong(self):
         """Return the uuids that are not as acknowledged on one of the nodes."""
@@ -189,11 +198,11 @@ class Run:
         return not is_left_unusable and self.put(generate_uuid5("last"), self.number)
 
     def clear(self):
-        """Delete all classes, and return their number."""
+        """Delete all classes, and return their number, without the copies that the command said it would keep."""
         names = [item["class"] for item in self.call("GET", "/schema").json()["classes"]]
         for name in names:
             self.call("DELETE", f"/schema/{name}")
-        return len(names)
+        return len(set(names) - self.kept_copies)
 
     def run(self):
         """Print what happened, and return the outcome."""
@@ -218,12 +227,6 @@ class Run:
         for error in filter(None, errors):
             print("    " + " ".join(error.splitlines()[-2:]), flush=True)
         return outcome
-
-
-def error_of(process):
-    text = process.communicate()[1]
-    assert "Traceback" not in text, text
-    return text if process.returncode else ""
 
 
 def main():
