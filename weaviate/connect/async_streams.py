@@ -168,6 +168,7 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
     def close(self) -> None:
         if not self._is_lost:
             self._is_lost = True
+            self._exchange.drop_unsent()
             self._transport.abort()
 
     async def aclose(self) -> None:
@@ -204,6 +205,7 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._error, self._is_lost = exc, True
+        self._exchange.drop_unsent()
         self._exchange.socket = None
         self._set_timer(inf)
         self._wake()

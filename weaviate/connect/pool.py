@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 import math
 import socket
+import struct
 import sys
 import time
 from collections import deque
@@ -74,6 +75,7 @@ class Exchange:
     remaining time before each wait. `idle_since` is the time when the previous request ended, or None on a new
     connection. `round_trip` is the seconds that connecting took. `backlog` is the number of bytes of a large request
     that were written, and are not known to have arrived. `is_upload` is True if the latest request is a large one.
+    `is_partial` is True if its connection was closed before its end had left this machine.
     """
 
     def __init__(self, max_response_bytes: int) -> None:
@@ -86,6 +88,7 @@ class Exchange:
         self.round_trip = 0.0
         self.backlog = 0
         self.is_upload = False
+        self.is_partial = False
         self._progress_at = 0.0
         self._max_response_bytes = max_response_bytes
         self._idle_before = 0.0
@@ -99,6 +102,7 @@ class Exchange:
         self.deadline, self.received, self.is_answered = deadline, 0, False
         self.backlog = 0
         self.is_upload = False
+        self.is_partial = False
         was_old, self._idle_before = self._idle_before > KEEP_ALIVE, self.idle_seconds()
         if self._idle_before > KEEP_ALIVE:
             longest = min(_DEAD_WITHIN, deadline.read or math.inf) / 2
@@ -139,6 +143,15 @@ class Exchange:
             return False
         self._saw_progress(before - self.backlog)
         return True
+
+    def drop_unsent(self) -> None:
+        """Call this before the socket is closed. Otherwise the system would go on with an upload that was given up."""
+        if not self.is_upload or self.socket is None:
+            return
+        with suppress(OSError, ValueError):  # the socket is closed, or a sandbox lacks the call
+            if _has_unsent(self.socket):
+                self.socket.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+                self.is_partial = True
 
     def saw_read(self, data: bytes) -> None:
         """Record bytes of the response. The wait for the first ones is the server's time, and no transfer."""
@@ -189,6 +202,15 @@ def _unacknowledged(connected: socket.socket) -> int:
         if sys.platform == "darwin":
             return connected.getsockopt(socket.SOL_SOCKET, 0x1024)  # SO_NWRITE
     return 0
+
+
+def _has_unsent(connected: socket.socket) -> bool:
+    """Return True if a socket has bytes that it has never sent. Only Linux tells."""
+    if sys.platform == "linux":
+        import fcntl
+
+        return any(fcntl.ioctl(connected.fileno(), 0x894B, bytes(4)))  # SIOCOUTQNSD
+    return False
 
 
 class Pooled(Protocol):
@@ -269,6 +291,7 @@ class IdleConnections(Generic[C]):
         """Close a connection whose request failed. Return True if the request should be resent on a new connection."""
         connection.close()
         vars(error)["received"] = connection.exchange.received  # for `WeaviateConnectionError.received`
+        vars(error)["is_partial"] = connection.exchange.is_partial
         if isinstance(error, Exception) and not connection.exchange.is_answered:
             self._close_older(self._keep_alive)  # the other old connections are probably dead too
         if isinstance(error, httpcore2.ConnectionNotAvailable):  # it was seen to be closed, and nothing was sent

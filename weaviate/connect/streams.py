@@ -167,6 +167,7 @@ class _Stream(httpcore2.NetworkStream):
             left = max(end - time.monotonic(), 0.001)  # 0 would make the socket non-blocking
 
     def close(self) -> None:
+        self._exchange.drop_unsent()
         self._stream.close()
 
     def start_tls(self, ssl_context: SSLContext, server_hostname: str | None = None, *_: Any, **__: Any) -> _Stream:

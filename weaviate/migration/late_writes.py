@@ -78,12 +78,14 @@ class UnansweredWrites:
         if isinstance(outcome, WeaviateConnectionError):
             is_down = not outcome.sent
             is_cut_off = not isinstance(outcome, WeaviateTimeoutError)
+            is_partial = outcome.is_partial
         else:
             is_down = request.template == READY.template and outcome.status_code >= 500
             is_cut_off = outcome.status_code == 502
+            is_partial = outcome.status_code == 408  # "the request did not arrive whole"
         if is_down:  # a server that has stopped explains the lost connections, and its requests have ended with it
             self._cut_off.clear()
-        elif may_be_timeout(outcome) and _is_write(request.method, request.template):
+        elif may_be_timeout(outcome) and not is_partial and _is_write(request.method, request.template):
             requests = self._cut_off if is_cut_off else self._timed_out
             requests.add(f"{request.method} {request.template}")
 

@@ -1,22 +1,23 @@
 """A distant server and a thin link: connecting, and transfers that outlast the timeouts."""
 
 import asyncio
+import queue
 import socket
 import sys
 import threading
 import time
-from contextlib import ExitStack, closing
+from contextlib import ExitStack, closing, suppress
 
 import pytest
 
 import weaviate
-from tests.support.loopback import Loopback, drip, respond, server_context, silence
+from tests.support.loopback import Loopback, drip, reset, respond, server_context, silence
 from tests.support.relay import AUTHORITY, Relay
 from weaviate.connect import Request
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.network import Network
 from weaviate.connect.transport import Timeouts
-from weaviate.exceptions import WeaviateTimeoutError
+from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
 pytestmark = pytest.mark.usefixtures("runner")
 
@@ -179,6 +180,49 @@ def test_a_count_on_a_new_connection_is_not_taken_for_one_that_waits_for_a_node(
 def send(kind, url, content, timeouts):
     with closing(kind(ServerUrl.parse(url), Network(verify=AUTHORITY))) as transport:
         return transport.send(Request("POST", "/v1/x", content=content), timeouts.deadline(time.monotonic))
+
+
+sees_unsent_bytes = pytest.mark.skipif(sys.platform != "linux", reason="only Linux tells which bytes it has never sent")
+
+
+@sees_unsent_bytes
+def test_an_upload_whose_connection_breaks_is_partial(kind):
+    with Loopback(reset, early=True) as server, pytest.raises(WeaviateConnectionError) as raised:
+        send(kind, server.url, BODY, Timeouts(10, 20))
+
+    assert (raised.value.sent, raised.value.is_partial) == (True, True)
+
+
+@sees_unsent_bytes
+@pytest.mark.parametrize("tls", [None, server_context()], ids=["http", "https"])
+def test_the_rest_of_an_upload_that_timed_out_never_arrives(kind, tls):
+    has_timed_out, sizes = threading.Event(), queue.SimpleQueue()
+
+    def read_late(exchange):
+        has_timed_out.wait(60)
+        size = len(exchange.body)
+        with suppress(OSError):
+            while data := exchange.socket.recv(100_000):
+                size += len(data)
+        sizes.put(size)
+        return False
+
+    with Loopback(read_late, tls=tls, early=True) as server:
+        with pytest.raises(WeaviateTimeoutError) as raised:
+            send(kind, server.url, BODY, Timeouts(10, 0.3))
+        has_timed_out.set()
+
+        assert raised.value.is_partial
+        assert sizes.get(timeout=60) < len(BODY)
+
+
+@pytest.mark.parametrize("tls", [None, server_context()], ids=["http", "https"])
+@pytest.mark.parametrize("content", [b"{}", BODY], ids=["small", "large"])
+def test_a_request_that_has_arrived_is_not_partial(kind, content, tls):
+    with Loopback(reset, tls=tls) as server, pytest.raises(WeaviateConnectionError) as raised:
+        send(kind, server.url, content, Timeouts(10, 20))
+
+    assert (raised.value.sent, raised.value.is_partial) == (True, False)
 
 
 @pytest.mark.stress

@@ -245,6 +245,21 @@ def test_with_writers_accepted_an_unanswered_batch_is_only_logged(caplog):
     assert "They would undo" in caplog.text
 
 
+def partial_upload():
+    error = WeaviateConnectionError("cut")
+    error.is_partial = True
+    return error
+
+
+@pytest.mark.parametrize("failure", [partial_upload(), answer(408)])
+def test_a_batch_whose_upload_was_not_completed_is_no_risk(failure):
+    scene = Scene("new alias")
+
+    Worker(scene, failing_once(failure)).apply()
+
+    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
 def test_a_batch_that_ended_with_the_server_is_no_risk():
     scene, refused = Scene("new alias"), WeaviateConnectionError("refused")
     refused.sent = False
