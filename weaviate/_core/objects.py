@@ -187,10 +187,15 @@ def _is_same_target(wanted: JsonObject, stored: JsonObject, classes: list[str]) 
     The server adds `href`, and adds the class to a beacon that has none, so these differences are ignored.
     """
     try:
-        (name, uuid), (stored_name, stored_uuid) = target_of(wanted["beacon"]), target_of(stored["beacon"])
+        name, uuid = target_of(wanted["beacon"])
+        stored_name, stored_uuid = target_of(stored["beacon"])
     except (AttributeError, KeyError, ValueError):
         return False
-    return uuid == stored_uuid and (name in {None, stored_name} or (stored_name is None and classes == [name]))
+    if uuid != stored_uuid:
+        return False
+    if name in {None, stored_name}:
+        return True
+    return stored_name is None and classes == [name]  # the property can lead to no other class
 
 
 def _is_same_vector(wanted: Any, stored: Any) -> bool:

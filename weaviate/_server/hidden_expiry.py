@@ -150,13 +150,15 @@ def current_expiry(
     stored, advice, read_at = known.value or (None, None, 0)
     fresh = fresh or time.monotonic() - read_at > max_age
     if fresh or not known.is_current or apis.local_time is not None:  # a response of local mode sets the clock
-        stamp, read_at = apis.stamp(), time.monotonic()
+        stamp = apis.stamp()
+        read_at = time.monotonic()
         try:
             stored, advice = (yield from catalog.learn(name, find_class(name, from_leader=False))), None
         except WeaviateBaseError as error:
             stored, advice = None, _advice_for(error)
         catalog.keep(key, (stored, advice, read_at), stamp)
-    expiry = Expiry.of(declared if advice else stored or {}, connection)
+    definition = declared if advice else stored  # there is advice only if the class could not be read
+    expiry = Expiry.of(definition or {}, connection)
     return None if expiry is None else expiry._replace(unconfirmed=advice)
 
 

@@ -90,7 +90,8 @@ class FileImport(BulkImport):
                     self._fail(refused_row(read, position, error, is_command=True))
                     self.rows.counter.count_failures([(name, tenant, uuid)])
                 elif (shown := shown + 1) <= _SHOWN_ROWS:
-                    vectors = vector_fields(with_lists(vector if is_mapping(vector) else {UNNAMED: vector}))
+                    by_name = vector if is_mapping(vector) else {UNNAMED: vector}
+                    vectors = vector_fields(with_lists(by_name))
                     row = as_row({"id": uuid, "properties": values, **vectors})
                     _print(json_line(row).decode().rstrip("\n"))
             self._report.advance("check", len(read.entries))

@@ -231,8 +231,8 @@ def _check_certificate(cert: object) -> tuple[str, ...]:
 def _verifying_context(verify: bool | str) -> ssl.SSLContext:
     if isinstance(verify, str):
         return _trusting({"verify": verify})
-    # httpx reads the first variable, and the v3 client reads the second.
-    variables = "SSL_CERT_FILE", "REQUESTS_CA_BUNDLE" if os.environ.get("REQUESTS_CA_BUNDLE") else "CURL_CA_BUNDLE"
+    variable_of_v3 = "REQUESTS_CA_BUNDLE" if os.environ.get("REQUESTS_CA_BUNDLE") else "CURL_CA_BUNDLE"
+    variables = ("SSL_CERT_FILE", variable_of_v3)  # httpx reads the first
     if paths := {name: os.environ[name] for name in variables if os.environ.get(name)}:
         return _trusting(paths)
     from httpcore2 import default_ssl_context

@@ -129,7 +129,8 @@ class HiddenMatches:
         places = [each["beacon"].split("/")[3:] for each in references]  # an old beacon has no class
         uuids = [uuid for *owner, uuid in places if owner in ([], [name])]
         definition = yield from Catalog.of(self._connection).recent_class(name)
-        rows = yield from self._read(name, self._tenant if has_tenants(definition or {}) else None, uuids, paths)
+        tenant = self._tenant if has_tenants(definition or {}) else None  # the target's class may have no tenants
+        rows = yield from self._read(name, tenant, uuids, paths)
         return [row | {"__typename": name} for row in rows.values()]
 
 

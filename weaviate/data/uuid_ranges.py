@@ -70,7 +70,8 @@ class UuidRanges:
         Only one range is active until the first read has finished.
         """
         active = sum(part.is_active for part in self._ranges)
-        if active < (1 if self._is_first else self._parallel):
+        most_active = 1 if self._is_first else self._parallel
+        if active < most_active:
             for part in self._ranges:
                 if not part.is_active:
                     part.is_active = True
