@@ -87,6 +87,18 @@ def test_a_repeat_can_be_renamed_by_its_position(books, caplog):
     assert "numbered" not in caplog.text
 
 
+def test_a_repeat_keeps_its_name_if_the_first_column_is_renamed_by_its_position(books):
+    books.load(books.file("a.csv", "title,title\nWaves,Salt\n"), rename={"column 1": "series"})
+
+    assert stored(books) == [{"series": "Waves", "title": "Salt"}]
+
+
+def test_a_repeat_that_is_renamed_by_its_position_is_no_sign_of_a_row_of_values(books):
+    books.load(books.file("a.csv", "title,title\ntitle,Salt\n"), rename={"column 2": "series"})
+
+    assert stored(books) == [{"title": "title", "series": "Salt"}]
+
+
 @pytest.mark.parametrize("text", ["Waves,yes,yes\nSalt,no,yes\n", "Waves,4,4\nSalt,5,6\n"])
 def test_a_row_with_repeated_values_is_no_header(books, text):
     file = books.file("a.csv", text)
