@@ -223,11 +223,12 @@ def _pooling(folder: Path) -> str:
     Examples of results are "cls" and "mean and Dense". The default is "mean".
     """
     settings = _settings(folder / "1_Pooling" / "config.json")
-    modes = [
-        str(value) if key == "pooling_mode" else key.removeprefix("pooling_mode_")
-        for key, value in settings.items()
-        if key.startswith("pooling_mode") and value
-    ]
+    modes: list[str] = []
+    for key, value in settings.items():
+        if key == "pooling_mode" and value:  # the value names the mode
+            modes.append(str(value))
+        elif key.startswith("pooling_mode") and value:  # one flag for each mode
+            modes.append(key.removeprefix("pooling_mode_"))
     layers = [each["type"].rpartition(".")[2] for each in _settings(folder / "modules.json")]
     steps = [_POOLING_KEYS.get(mode, mode) for mode in modes] or ["mean"]
     return " and ".join(steps + [name for name in layers if name not in ("Transformer", "Pooling", "Normalize")])

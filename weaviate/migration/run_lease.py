@@ -74,7 +74,8 @@ class RunLease:
     def __init__(self, connection: BaseConnection) -> None:
         self._connection = connection.with_options(retry=RetryPolicy(None))
         self._is_shared = not connection.is_in_process
-        self.owner = f"{_LEASED if self._is_shared else 'run'} {uuid4().hex}"
+        prefix = _LEASED if self._is_shared else "run"
+        self.owner = f"{prefix} {uuid4().hex}"
         self._held: frozenset[str] = frozenset()
         self._dead_owners: set[str] = set()
 

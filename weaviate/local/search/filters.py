@@ -100,7 +100,8 @@ def parse_path(path: Sequence[str | None]) -> tuple[str, ...]:
     names = tuple(each or "" for each in path)
     nested = len(names) == 1 and ("." in names[0] or "[" in names[0])
     properties = all(PROPERTY.fullmatch(measured_property(name) or name) for name in names[::2])
-    if not nested and not (len(names) % 2 and properties and all(map(CLASS.fullmatch, names[1::2]))):
+    alternates = len(names) % 2 == 1 and properties and all(map(CLASS.fullmatch, names[1::2]))
+    if not (nested or alternates):
         raise Refusal(f'invalid path {excerpt(path)}: use ["property"] or ["reference", "Class", "property"]')
     return names
 
@@ -510,7 +511,8 @@ class Evaluation:
             value = stored.properties.get(name)
             if value is None:
                 return ()
-            return {term for each in (value if is_list(value) else (value,)) for term in split(each)}
+            values = value if is_list(value) else (value,)
+            return {term for each in values for term in split(each)}
 
         return self.partition.index(name, terms)
 
@@ -560,7 +562,9 @@ def _index_of(clause: WhereClause) -> tuple[str, str]:
     name = clause.path[0]
     if measured := measured_property(name):
         return "indexPropertyLength", measured
-    return "indexNullState" if clause.operator == "IsNull" else "count", name
+    if clause.operator == "IsNull":
+        return "indexNullState", name
+    return "count", name
 
 
 def _indexes_of(clause: WhereClause) -> set[tuple[str, str]]:
