@@ -144,3 +144,13 @@ def test_the_asyncio_client_adds_and_warns():
             return await client.schema.contains(WITH_TITLE)
 
     assert asyncio.run(start())
+
+
+@pytest.mark.parametrize("method", ["ensure", "diff", "apply"])
+def test_a_list_of_classes_or_a_python_class_is_refused_with_the_forms_that_work(method):
+    class Article: ...
+
+    with weaviate.Client(":memory:") as client:
+        for wanted in (Article, [Article], [OLD]):
+            with pytest.raises(TypeError, match=r'the module of your typed classes.*\{"classes": \[\.\.\.\]\}'):
+                getattr(client.schema, method)(wanted)
