@@ -74,6 +74,7 @@ def vectors_in(client, name):
     return {"": found.get("vector"), "large": found.get("vectors", {}).get("large")}
 
 
+@pytest.mark.since("1.31")
 @EACH_WRITE
 def test_an_unnamed_vector_does_not_replace_the_only_named_one(strict, only_large, write):
     with pytest.raises((BatchError, UnexpectedStatusCodeException), match="vector.*default"):
@@ -82,6 +83,33 @@ def test_an_unnamed_vector_does_not_replace_the_only_named_one(strict, only_larg
     assert vectors_in(strict, only_large)["large"] in (FIRST, None)
 
 
+@pytest.mark.only("1.24", "1.30")
+@EACH_WRITE
+def test_an_older_server_keeps_the_only_named_vector(strict, only_large, write, back_end):
+    write(strict, only_large, BOTH)
+
+    unnamed = OLD if back_end.version == "1.24" else None  # 1.24 stores it without an index
+    assert vectors_in(strict, only_large) == {"": unnamed, "large": NEW}
+
+
+@pytest.mark.only("1.30")
+@EACH_WRITE
+def test_the_experimental_class_with_both_kinds_keeps_both(url_with, write):
+    url = url_with({"EXPERIMENTAL_BACKWARDS_COMPATIBLE_NAMED_VECTORS": "true"})
+    with weaviate.Client(url) as client:
+        client.batch.configure(raise_on_error=True)
+        client.schema.delete_all()
+        client.schema.create_class({"class": "Article", "vectorizer": "none", "properties": [prop("n", "int")]})
+        client.schema.update_config("Article", {"vectorConfig": LARGE})
+        wait_until_writable(client, "Article")
+        client.data_object.create({}, "Article", uid(0), {"": FIRST, "large": FIRST})
+
+        write(client, "Article", BOTH)
+
+        assert vectors_in(client, "Article") == BOTH
+
+
+@pytest.mark.since("1.30")
 @EACH_WRITE
 @pytest.mark.parametrize("vector", [{"": NEW}, {"": NEW, "large": NEW}], ids=["alone", "equal"])
 def test_an_unnamed_vector_stands_for_the_only_named_one_if_it_contradicts_none(strict, only_large, write, vector):
@@ -104,12 +132,14 @@ def test_a_class_with_both_kinds_keeps_both(strict, make_class, write, convert):
     assert vectors_in(strict, name) == BOTH
 
 
+@pytest.mark.since("1.31")
 @pytest.mark.parametrize("write", [WRITES["replace"], import_row], ids=["replace", "import"])
 def test_the_error_says_what_to_leave_out(strict, only_large, write):
     with pytest.raises((BatchError, UnexpectedStatusCodeException), match="has no unnamed vector.* Leave it out"):
         write(strict, only_large, BOTH)
 
 
+@pytest.mark.since("1.31")
 def test_a_validation_and_a_failed_item_show_the_refusal(client, only_large):
     assert not client.data_object.validate({}, only_large, uid(0), BOTH)["valid"]
 
@@ -119,6 +149,7 @@ def test_a_validation_and_a_failed_item_show_the_refusal(client, only_large):
     assert (failed.item["vector"], failed.item["vectors"]) == (OLD, {"large": NEW})
 
 
+@pytest.mark.since("1.30")
 def test_the_plain_request_has_the_fault(client, only_large, back_end):
     body = {"class": only_large, "id": uid(0), "vector": OLD, "vectors": {"large": NEW}}
 
@@ -128,6 +159,7 @@ def test_the_plain_request_has_the_fault(client, only_large, back_end):
     assert vectors_in(client, only_large)["large"] == (NEW if back_end.is_local else OLD)
 
 
+@pytest.mark.since("1.30")
 def test_a_given_vector_replaces_the_one_that_an_object_was_read_with(client, only_large):
     model = generated_class(json.dumps(client.schema.get(only_large)))
     read = client.data_object.get_by_id(uid(0), class_name=model, with_vector=True)
@@ -138,6 +170,7 @@ def test_a_given_vector_replaces_the_one_that_an_object_was_read_with(client, on
     assert vectors_in(client, only_large)["large"] == NEW
 
 
+@pytest.mark.since("1.30")
 @pytest.mark.parametrize("as_rows", [False, True], ids=["objects", "rows"])
 @pytest.mark.parametrize("vector", [[NEW], lambda _: NEW], ids=["list", "function"])
 def test_an_import_with_new_vectors_replaces_those_of_its_rows(client, only_large, as_rows, vector):

@@ -84,11 +84,16 @@ def with_vector_names(body: JsonObject) -> JsonObject:
     >>> with_vector_names({"vector": [1.0], "vectors": {"large": [2.0]}})
     {'vectors': {'default': [1.0], 'large': [2.0]}}
     """
+    if not has_rival_vectors(body):
+        return body
+    return omit(body, "vector") | {"vectors": {DEFAULT_VECTOR: body["vector"]} | body["vectors"]}
+
+
+def has_rival_vectors(body: JsonObject) -> bool:
+    """Return True if an object has an unnamed vector, and a different named one that it could replace."""
     named = vectors_of(body)
     unnamed = named.pop(UNNAMED, None)
-    if unnamed is None or all(vector == unnamed for vector in named.values()):  # no other vector can be lost
-        return body
-    return omit(body, "vector") | {"vectors": {DEFAULT_VECTOR: unnamed} | body["vectors"]}
+    return unnamed is not None and any(vector != unnamed for vector in named.values())
 
 
 def vector_column(name: str) -> str:
