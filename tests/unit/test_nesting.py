@@ -86,7 +86,7 @@ def test_deep_lists_fail_only_their_own_object(client):
     for _ in range(252):
         lists = [lists]
 
-    with pytest.warns(UserWarning, match="1 of 2 objects were not stored.*nested too deeply"):
+    with pytest.warns(UserWarning, match="1 of 2 objects were not stored.*no list inside a list"):
         client.batch.import_objects([{"a": lists}, {"title": "Tides"}], "Deep")
 
 
