@@ -84,6 +84,22 @@ def test_a_batch_in_local_mode_does_not_load_graphql():
     assert "graphql" not in loaded("import weaviate; weaviate.Client(':memory:').batch.import_objects([{'n': 1}], 'A')")
 
 
+@pytest.mark.tools
+def test_a_client_that_is_left_open_after_an_upload_is_silent_while_python_shuts_down():
+    from tests.support.loopback import Loopback, respond
+
+    with Loopback(respond(b'{"version":"1.39.0","id":"6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"}')) as server:
+        program = f"""
+            import weaviate
+            client = weaviate.Client({server.url!r}, weaviate.AuthApiKey("k"))
+            client.data_object.create({{"text": "tide " * 100_000}}, "Article")
+            client.itself = client  # only the last garbage collection frees it
+        """
+        done = run_python("-c", textwrap.dedent(program), check=True)
+
+    assert done.stderr == ""
+
+
 def test_the_import_changes_nothing_in_the_process():
     program = """
         import os, sys, threading, warnings

@@ -148,7 +148,8 @@ class Exchange:
         """Call this before the socket is closed. Otherwise the system would go on with an upload that was given up."""
         if not self.is_upload or self.socket is None:
             return
-        with suppress(OSError, ValueError):  # the socket is closed, or a sandbox lacks the call
+        # The socket may be closed, a sandbox may lack the call, and no import works while Python shuts down.
+        with suppress(OSError, ValueError, ImportError):
             if _has_unsent(self.socket):
                 self.socket.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
                 self.is_partial = True
