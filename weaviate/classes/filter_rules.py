@@ -14,6 +14,7 @@ from graphql import value_from_ast_untyped
 from weaviate._core.definitions import (
     base_type_of,
     has_any_index,
+    has_class_index,
     is_list_property,
     is_reference,
     measured_property,
@@ -43,14 +44,6 @@ _LEAVE_OUT = "leave this condition out"
 
 
 # What a class definition allows
-
-
-def has_index(definition: JsonObject, setting: str) -> bool:
-    """Return True if a class has `indexNullState`, `indexPropertyLength` or `indexTimestamps`."""
-    # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/class.go#L1197-L1201
-    ttl = section(definition, "objectTtlConfig")
-    is_implied = setting == "indexTimestamps" and ttl.get("enabled") and ttl.get("deleteOn") in TIMESTAMPS
-    return bool(is_implied or section(definition, "invertedIndexConfig").get(setting))
 
 
 def is_text_or_list(item: JsonObject) -> bool:
@@ -121,7 +114,7 @@ def _path_error(name: str, operator: str, values: list[Any], definition: JsonObj
 
 
 def _timestamp_error(name: str, values: list[Any], definition: JsonObject) -> str | None:
-    if not has_index(definition, "indexTimestamps"):
+    if not has_class_index(definition, "indexTimestamps"):
         return f"class {definition['class']} has no index for {name} (indexTimestamps): {_LEAVE_OUT}"
     for text in values:
         if not (is_date(text) or MILLISECONDS.fullmatch(text)):
@@ -133,7 +126,7 @@ def _length_error(item: JsonObject, operator: str, values: list[Any], definition
     name = item["name"]
     if not (is_text_or_list(item) or is_reference(item) or base_type_of(item) == "uuid"):
         return f"{name} is of type {base_type_of(item)} and has no length: compare its value"
-    if not (has_index(definition, "indexPropertyLength") and has_any_index(item)):
+    if not (has_class_index(definition, "indexPropertyLength") and has_any_index(item)):
         return f"class {definition['class']} has no index for len({name}) (indexPropertyLength): {_LEAVE_OUT}"
     if operator not in {*COMPARISONS, "IsNull"}:
         return f"len({name}) does not take {operator}: {_USE_COMPARISON}"
@@ -150,7 +143,7 @@ def _property_error(item: JsonObject, operator: str, values: list[Any], definiti
         return f"{name} has no index for filters (indexFilterable): {_LEAVE_OUT}"
     if operator == "IsNull":
         missing = f"class {definition['class']} has no index for IsNull (indexNullState): compare {name} with a value"
-        return None if has_index(definition, "indexNullState") else missing
+        return None if has_class_index(definition, "indexNullState") else missing
     if data_type == "text":
         return _text_error(item, operator, values, definition)
     return _type_error(name, data_type, operator, values)
