@@ -40,12 +40,12 @@ data_object.exists:missing           1       1      1      1      1        2!   
 data_object.get_by_id                1       1      1      1      1        1!     1     1     1                1
 data_object.get                      1       1      1      1      1        1!     1     1     4                4
 data_object.iterate                  2       2      2      2      2        1!     2     2     9                9
-data_object.iterate:where            4       4      4      4      4        8!     5     4     7                7
-data_object.iterate:exact            4       4      4      4      4        8!    2!     4     7                7
-data_object.iterate:properties       5       5      5      5      5        5!     3     5     7                7
+data_object.iterate:where            4       4      4      4      4        8!     5     4     6                6
+data_object.iterate:exact            4       4      4      4      4        8!    2!     4     6                6
+data_object.iterate:properties       3       3      3      3      3        5!     3     3     5                5
 data_object.export                   3       3      3      3      3        2!    1!     3    10               10
-data_object.export:where             4       4      4      4      4        8!    1!     4     7                7
-data_object.export:exact             4       4      4      4      4        8!    1!     4     7                7
+data_object.export:where             4       4      4      4      4        8!    1!     4     6                6
+data_object.export:exact             4       4      4      4      4        8!    1!     4     6                6
 reference.add                        1       1      1      1      1        1!     1     1     1                1
 reference.update                     1       1      1      1      1        1!     1     1     1                1
 reference.delete                     1       1      1      1      1        1!     1     1     1                1
@@ -61,11 +61,11 @@ batch.import_objects:skip_many       3       3      3      3      3       11!   
 batch.update_objects                 2       3      2      2      2        2!     2     2     3                2
 batch.update_objects:upsert          7      11      7      7      7        3!     6     7    12                7
 batch.update_objects:where           4       5      4      4      4        5!     5     4     5                5
-batch.update_objects:exact           5       6      5      5      5        9!    2!     5     6                6
+batch.update_objects:exact           4       5      4      4      4        8!    2!     4     5                5
 batch.delete_objects                 3       3      3      3      3        4!     3     3     3                3
 batch.delete_objects:all             3       3      3      3      3        4!     3     3     3                3
-batch.delete_objects:words           5       5      5      5      5        8!     4     5     5                5
-batch.delete_objects:exact           9       9      9      9      9        4!    3!     9     9                9
+batch.delete_objects:words           4       4      4      4      4        7!     3     4     4                4
+batch.delete_objects:exact           6       6      6      6      6        4!    2!     6     6                6
 query.get                            1       1      1      1      1        3!     1     1     1                1
 query.multi_get                      1       1      1      1      1        3!     1     1     1                1
 query.aggregate                      1       1      1      1      1        3!     1     1     1                1
@@ -86,7 +86,7 @@ data_object.get                     P     2       3!        1?              1?  
 data_object.iterate                 P     3       23        12              22                        43w
 data_object.iterate:where           P     7       28        17              31                        46w
 data_object.iterate:exact           P     7       28        17              31                        46w
-data_object.iterate:properties      P     8       27        17              27                        47w
+data_object.iterate:properties      P     6       26        15              25                        45w
 data_object.export                  P     6       26        15              25                        50w
 data_object.export:where            P     7       28        17              31                        46w
 data_object.export:exact            P     7       28        17              31                        46w
@@ -105,11 +105,11 @@ batch.import_objects:skip_many      8     6       24        10              12  
 batch.update_objects                5     4       23        17              24                         20
 batch.update_objects:upsert        10    12       30        21              37                         50
 batch.update_objects:where          7     7       25        13              23                        40w
-batch.update_objects:exact          8     8       26        16              29                        44w
+batch.update_objects:exact          7     7       25        16              29                        44w
 batch.delete_objects                P    5!       3!        2!              2!                         3!
 batch.delete_objects:all            P    10       25        13              28                         34
-batch.delete_objects:words          P    7!       5!        3!              3!                         4!
-batch.delete_objects:exact          P    16       31        19              34                        47w
+batch.delete_objects:words          P    6!       4!        3!              3!                         4!
+batch.delete_objects:exact          P    13       28        16              31                        45w
 query.get                          3!     2       3!        4!              5!                         5!
 query.multi_get                    3!     2       3!        4!              5!                         5!
 query.aggregate                    3!     2       3!        4!              5!                         5!
@@ -128,12 +128,12 @@ data_object.exists:missing                  1          1                  1     
 data_object.get_by_id                       1          1                  1              1
 data_object.get                            1?         1?                 1?              1
 data_object.iterate                        11         11                 13             6w
-data_object.iterate:where                  12         12                 13             8w
-data_object.iterate:exact                  12         12                 13             8w
-data_object.iterate:properties             14         14                 16             9w
+data_object.iterate:where                  11         11                 12             7w
+data_object.iterate:exact                  11         11                 12             7w
+data_object.iterate:properties             12         12                 13             7w
 data_object.export                         12         12                 13             7w
-data_object.export:where                   12         12                 13             8w
-data_object.export:exact                   12         12                 13             8w
+data_object.export:where                   11         11                 12             7w
+data_object.export:exact                   11         11                 12             7w
 reference.add                               1          1                  1             1!
 reference.update                            1          1                  1             1!
 reference.delete                            1          1                  1             1!
@@ -149,11 +149,11 @@ batch.import_objects:skip_many              8          8                  8     
 batch.update_objects                        2          2                  2             2!
 batch.update_objects:upsert                 7          7                  7             3!
 batch.update_objects:where                 12         12                 13            8!w
-batch.update_objects:exact                 13         13                 14            9!w
+batch.update_objects:exact                 12         12                 13            8!w
 batch.delete_objects                        4          4                  4             4!
 batch.delete_objects:all                    4          4                  4             4!
-batch.delete_objects:words                  8          8                  8             6!
-batch.delete_objects:exact                 17         17                 18             4!
+batch.delete_objects:words                  6          6                  6             5!
+batch.delete_objects:exact                 15         15                 17             4!
 query.get                                  1?         1?                 1?              1
 query.multi_get                            1?         1?                 1?              1
 query.aggregate                             1          1                  1              1
@@ -172,12 +172,12 @@ data_object.exists:missing                            1                     2   
 data_object.get_by_id                                 1                     2         1                      1
 data_object.get                                      1?                    6?         1                      1
 data_object.iterate                                 11w                   26w         2                     11
-data_object.iterate:where                           12w                   24w         4                     12
-data_object.iterate:exact                           12w                   24w         4                     12
-data_object.iterate:properties                      14w                   24w         5                     14
+data_object.iterate:where                           11w                   23w         4                     11
+data_object.iterate:exact                           11w                   23w         4                     11
+data_object.iterate:properties                      12w                   22w         3                     12
 data_object.export                                  12w                   29w         3                     12
-data_object.export:where                            12w                   24w         4                     12
-data_object.export:exact                            12w                   24w         4                     12
+data_object.export:where                            11w                   23w         4                     11
+data_object.export:exact                            11w                   23w         4                     11
 reference.add                                         1                    1!         1                      1
 reference.update                                      1                    1!         1                      1
 reference.delete                                      1                    1!         1                      1
@@ -193,11 +193,11 @@ batch.import_objects:skip_many                        8                    16   
 batch.update_objects                                  2                     7         5                      5
 batch.update_objects:upsert                           7                    20        10                     10
 batch.update_objects:where                          12w                   22w         7                     15
-batch.update_objects:exact                          13w                   23w         8                     16
+batch.update_objects:exact                          12w                   22w         7                     15
 batch.delete_objects                                  4                    8!         3                      4
 batch.delete_objects:all                              4                    12         3                      4
-batch.delete_objects:words                            8                   13!         5                      6
-batch.delete_objects:exact                          17w                   29w         9                     17
+batch.delete_objects:words                            6                   11!         4                      5
+batch.delete_objects:exact                          15w                   27w         6                     15
 query.get                                            1?                    2?         1                      1
 query.multi_get                                      1?                    2?         1                      1
 query.aggregate                                       1                     2         1                      1
