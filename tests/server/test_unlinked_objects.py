@@ -145,6 +145,8 @@ def test_local_mode_warns_about_the_queries_that_a_server_answers_wrongly(
     with warnings.catch_warnings(record=True, action="always") as caught:
         is_right = bool(rows_in(query.do())) == (HISTORIES[history] == 0)
 
+    if back_end.version == "1.24" and given == IS_NULL and history in {"moved", "unlinked"}:
+        is_wrong = True  # it does not update the null index of a cross-reference at all
     assert is_right == (back_end.is_local or not is_wrong)
     assert [each.category for each in caught] == [ProductionWarning] * (back_end.is_local and is_wrong)
 
@@ -194,6 +196,9 @@ def test_is_null_warns_on_a_type_without_a_null_index(client, make_class, back_e
     for is_null, right in (True, [{"n": 0}]), (False, [{"n": 1}]):
         with pytest.warns(UserWarning, match="finds nothing with IsNull on 'value'"):
             answer = client.query.get(name, ["n"]).with_where(where("value", "IsNull", is_null)).do()
+        if back_end.version == "1.24" and data_type == "blob":
+            assert "is it indexed?" in answer["errors"][0]["message"]
+            return
         assert rows_in(answer) == (right if back_end.is_local else [])
     _, said = reached(client, name, where("value", "IsNull", True))
     assert "finds nothing with IsNull on 'value'" in said[0]
