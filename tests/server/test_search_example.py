@@ -22,6 +22,9 @@ from tests.support.servers import NEWEST
 from tests.support.stand_ins import answer, serving
 from weaviate.local import HashingVectorizer, serve
 
+# On a real server, the class has the stand-in's module in place of the example's, which the service notices.
+pytestmark = pytest.mark.filterwarnings("ignore:schema.ensure left .* from text2vec-ollama to text2vec-openai")
+
 SCHEMA = Path(sync.__file__).with_name("notes.schema.json")
 TOPICS = ("printer", "invoice", "login")
 ROWS = [
