@@ -106,10 +106,10 @@ class ClassPlan:
     """The effect that describes a new or shorter time to live."""
     missing_values: tuple[str, ...] = field(default=(), repr=False, compare=False)
     """The effects that name a required property which stored objects lack."""
-    discarded_vectors: tuple[str, ...] = field(default=(), repr=False, compare=False)
-    """The vectors whose values the user has stored, and which a vectorizer is going to replace."""
     round_trip: float = field(default=0.0, repr=False, compare=False)
     """The measured seconds of a small request, if the plan has a copy."""
+    discarded_vectors: tuple[str, ...] = field(default=(), repr=False, compare=False)
+    """The vectors whose values the user has stored, and which a vectorizer is going to replace."""
 
     def __bool__(self) -> bool:
         return bool(self.obstacles) or any(change.takes != "nothing" for change in self.changes)
