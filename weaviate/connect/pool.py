@@ -75,7 +75,7 @@ class Exchange:
     remaining time before each wait. `idle_since` is the time when the previous request ended, or None on a new
     connection. `round_trip` is the seconds that connecting took. `backlog` is the number of bytes of a large request
     that were written, and are not known to have arrived. `is_upload` is True if the latest request is a large one.
-    `is_partial` is True if its connection was closed before its end had left this machine.
+    `is_partial` is True if the end of the latest request is known not to have left this machine.
     """
 
     def __init__(self, max_response_bytes: int) -> None:

@@ -119,6 +119,7 @@ class _Stream(httpcore2.NetworkStream):
         exchange = self._exchange
         if unsent := exchange.unsent:
             exchange.unsent = []
+            exchange.is_partial = True  # until the socket has taken the last byte
             try:
                 if sum(map(len, unsent)) <= SMALL_REQUEST:
                     rest = b"".join(unsent)
@@ -126,6 +127,7 @@ class _Stream(httpcore2.NetworkStream):
                         rest = rest[self._write_some(rest) :]
                 else:
                     self._upload(unsent)
+                exchange.is_partial = False
             except httpcore2.WriteError:
                 pass  # the server may have answered before it closed the connection
         data = self._wait_for(self._io.read, _LARGE_READ if exchange.received > LARGE_BODY else max_bytes)

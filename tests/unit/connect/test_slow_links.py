@@ -15,6 +15,7 @@ from tests.support.loopback import Loopback, drip, reset, respond, server_contex
 from tests.support.relay import AUTHORITY, Relay
 from weaviate.connect import Request
 from weaviate.connect.encoding import ServerUrl
+from weaviate.connect.http import HttpTransport
 from weaviate.connect.network import Network
 from weaviate.connect.transport import Timeouts
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
@@ -187,10 +188,30 @@ sees_unsent_bytes = pytest.mark.skipif(sys.platform != "linux", reason="only Lin
 
 @sees_unsent_bytes
 def test_an_upload_whose_connection_breaks_is_partial(kind):
-    with Loopback(reset, early=True) as server, pytest.raises(WeaviateConnectionError) as raised:
+    def reset_when_the_buffers_are_full(exchange):
+        time.sleep(0.1)
+        return reset(exchange)
+
+    with (
+        Loopback(reset_when_the_buffers_are_full, early=True) as server,
+        pytest.raises(WeaviateConnectionError) as raised,
+    ):
         send(kind, server.url, BODY, Timeouts(10, 20))
 
     assert (raised.value.sent, raised.value.is_partial) == (True, True)
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="a socket of Windows can take a request of any size at once")
+@pytest.mark.parametrize("tls", [None, server_context()], ids=["http", "https"])
+def test_an_upload_whose_write_fails_is_partial_even_if_the_socket_has_sent_all_that_it_took(tls):
+    larger_than_the_buffers = BODY * 10
+
+    with Loopback(reset, tls=tls, early=True) as server:
+        for _ in range(30):  # the reset comes at another point of the upload each time
+            with pytest.raises(WeaviateConnectionError) as raised:
+                send(HttpTransport, server.url, larger_than_the_buffers, Timeouts(10, 20))
+
+            assert (raised.value.sent, raised.value.is_partial) == (True, True)
 
 
 @sees_unsent_bytes
