@@ -61,6 +61,16 @@ def vectors_of(item: Mapping[str, Any]) -> JsonObject:
     return {name: vector for name, vector in vectors.items() if vector is not None and len(vector)}
 
 
+def vector_argument(vectors: JsonObject) -> Any:
+    """Return the result of `vectors_of` as the argument `vector` of a write: None, the unnamed vector, or the dict.
+
+    >>> vector_argument({}), vector_argument({"": [1.0]}), vector_argument({"title": [2.0]})
+    (None, [1.0], {'title': [2.0]})
+    """
+    has_named = bool(vectors.keys() - {UNNAMED})
+    return vectors if has_named else vectors.get(UNNAMED)
+
+
 def with_default_vector(item: JsonObject) -> JsonObject:
     """Return a REST object with its vector named `default` also under the key `vector`, where v3 programs read it."""
     vector = section(item, "vectors").get(DEFAULT_VECTOR)
