@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import errno
 import math
+import os
 import socket
-import struct
 import sys
 import time
 from collections import deque
@@ -89,6 +89,7 @@ class Exchange:
         self.backlog = 0
         self.is_upload = False
         self.is_partial = False
+        self._process = os.getpid()
         self._progress_at = 0.0
         self._max_response_bytes = max_response_bytes
         self._idle_before = 0.0
@@ -148,10 +149,11 @@ class Exchange:
         """Call this before the socket is closed. Otherwise the system would go on with an upload that was given up."""
         if not self.is_upload or self.socket is None:
             return
+        if self._process != os.getpid():  # after a fork, the upload is the parent's
+            return
         # The socket may be closed, a sandbox may lack the call, and no import works while Python shuts down.
         with suppress(OSError, ValueError, ImportError):
-            if _has_unsent(self.socket):
-                self.socket.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+            if _reset_if_unsent(self.socket):
                 self.is_partial = True
 
     def saw_read(self, data: bytes) -> None:
@@ -205,12 +207,19 @@ def _unacknowledged(connected: socket.socket) -> int:
     return 0
 
 
-def _has_unsent(connected: socket.socket) -> bool:
-    """Return True if a socket has bytes that it has never sent. Only Linux tells."""
+def _reset_if_unsent(connected: socket.socket) -> bool:
+    """Reset the connection and return True if a socket has bytes that it has never sent. Only Linux tells.
+
+    Closing would come too late: asyncio does it in a later turn of its loop, and a forked child keeps the socket open.
+    """
     if sys.platform == "linux":
+        import ctypes
         import fcntl
 
-        return any(fcntl.ioctl(connected.fileno(), 0x894B, bytes(4)))  # SIOCOUTQNSD
+        connect = ctypes.CDLL(None).connect
+        nowhere = bytes(16)  # an address of the family AF_UNSPEC, which `socket` can't express
+        has_unsent = any(fcntl.ioctl(connected.fileno(), 0x894B, bytes(4)))  # SIOCOUTQNSD
+        return has_unsent and connect(connected.fileno(), nowhere, len(nowhere)) == 0
     return False
 
 

@@ -1,19 +1,26 @@
 """A distant server and a thin link: connecting, and transfers that outlast the timeouts."""
 
 import asyncio
+import os
 import queue
 import socket
 import sys
 import threading
 import time
-from contextlib import ExitStack, closing, suppress
+import warnings
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing, contextmanager, nullcontext, suppress
+from dataclasses import replace
 
 import pytest
 
 import weaviate
 from tests.support.loopback import Loopback, drip, reset, respond, server_context, silence
 from tests.support.relay import AUTHORITY, Relay
+from tests.support.stand_ins import ScriptedTransport, connection_over
+from tests.unit.connect.transports import InLoop
 from weaviate.connect import Request
+from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.network import Network
@@ -189,7 +196,8 @@ sees_unsent_bytes = pytest.mark.skipif(sys.platform != "linux", reason="only Lin
 @sees_unsent_bytes
 def test_an_upload_whose_connection_breaks_is_partial(kind):
     def reset_when_the_buffers_are_full(exchange):
-        time.sleep(0.1)
+        if kind is InLoop:  # its loop gets the next turn after the write
+            asyncio.run_coroutine_threadsafe(asyncio.sleep(0), InLoop.runner.get_loop()).result(60)
         return reset(exchange)
 
     with (
@@ -214,27 +222,131 @@ def test_an_upload_whose_write_fails_is_partial_even_if_the_socket_has_sent_all_
             assert (raised.value.sent, raised.value.is_partial) == (True, True)
 
 
-@sees_unsent_bytes
-@pytest.mark.parametrize("tls", [None, server_context()], ids=["http", "https"])
-def test_the_rest_of_an_upload_that_timed_out_never_arrives(kind, tls):
-    has_timed_out, sizes = threading.Event(), queue.SimpleQueue()
+class LateReader:
+    """A server that reads the body of an upload only when it is told to. It answers other requests at once."""
 
-    def read_late(exchange):
-        has_timed_out.wait(60)
+    def __init__(self):
+        self.has_upload = threading.Event()
+        self._may_read = threading.Event()
+        self._sizes = queue.SimpleQueue()
+
+    def __call__(self, exchange):
+        if exchange.line.startswith("GET"):
+            return respond()(exchange)
+        self.has_upload.set()
+        self._may_read.wait(60)
+        self._may_read.clear()
         size = len(exchange.body)
         with suppress(OSError):
-            while data := exchange.socket.recv(100_000):
+            while size < len(BODY) and (data := exchange.socket.recv(100_000)):
                 size += len(data)
-        sizes.put(size)
-        return False
+        self._sizes.put(size)
+        return respond()(exchange)
 
-    with Loopback(read_late, tls=tls, early=True) as server:
+    def read(self):
+        """Return the number of bytes that arrive."""
+        self._may_read.set()
+        return self._sizes.get(timeout=60)
+
+
+GET = Request("GET", "/v1/x")
+UPLOAD = Request("POST", "/v1/x", content=BODY)
+
+
+def within(seconds):
+    return Timeouts(60, seconds, total=120).deadline(time.monotonic)
+
+
+@contextmanager
+def forked_child(last_act=lambda: None):
+    """Keep a child alive, which has the sockets of this process, until the block ends."""
+    from_parent, to_child = os.pipe()
+    with warnings.catch_warnings(action="ignore", category=DeprecationWarning):  # of forking while threads run
+        child = os.fork()
+    if child == 0:
+        try:
+            os.close(to_child)
+            os.read(from_parent, 1)
+            last_act()
+        finally:
+            os._exit(0)
+    os.close(from_parent)
+    try:
+        yield
+    finally:
+        os.close(to_child)
+        os.waitpid(child, 0)
+
+
+@sees_unsent_bytes
+@pytest.mark.parametrize("tls", [None, server_context()], ids=["http", "https"])
+@pytest.mark.parametrize("meanwhile", [nullcontext, forked_child], ids=["alone", "with a child"])
+def test_the_rest_of_an_upload_that_timed_out_never_arrives(kind, tls, meanwhile):
+    reader = LateReader()
+    with (
+        Loopback(reader, tls=tls, early=True) as server,
+        closing(kind(ServerUrl.parse(server.url), Network(verify=AUTHORITY), keep_alive=600)) as transport,
+    ):
+        transport.send(GET, within(60))
+
+        with meanwhile():
+            with pytest.raises(WeaviateTimeoutError) as raised:
+                transport.send(UPLOAD, within(0.1))
+
+            assert raised.value.is_partial
+            assert reader.read() < len(BODY)
+
+
+@sees_unsent_bytes
+@pytest.mark.parametrize("tls", [None, server_context()], ids=["http", "https"])
+def test_the_rest_of_an_upload_does_not_arrive_while_the_event_loop_is_busy(tls):
+    reader = LateReader()
+
+    async def upload(url):
+        transport = AsyncHttpTransport(ServerUrl.parse(url), Network(verify=AUTHORITY), keep_alive=600)
+        await transport.send(GET, within(60))
         with pytest.raises(WeaviateTimeoutError) as raised:
-            send(kind, server.url, BODY, Timeouts(10, 0.3))
-        has_timed_out.set()
+            await transport.send(UPLOAD, within(0.1))
+        return raised.value.is_partial, reader.read()
 
-        assert raised.value.is_partial
-        assert sizes.get(timeout=60) < len(BODY)
+    with Loopback(reader, tls=tls, early=True) as server:
+        is_partial, size = asyncio.run(upload(server.url))
+
+    assert is_partial
+    assert size < len(BODY)
+
+
+@sees_unsent_bytes
+def test_a_child_that_closes_its_transport_leaves_the_upload_of_its_parent_alone():
+    reader = LateReader()
+    with (
+        ThreadPoolExecutor(1) as thread,
+        Loopback(reader, early=True) as server,
+        closing(HttpTransport(ServerUrl.parse(server.url), keep_alive=600)) as transport,
+    ):
+        first = thread.submit(transport.send, UPLOAD, within(60))
+        reader.read()
+        first.result()
+        reader.has_upload.clear()
+
+        with forked_child(transport.close):
+            second = thread.submit(transport.send, UPLOAD, within(60))
+            reader.has_upload.wait(60)
+
+        assert reader.read() == len(BODY)
+        assert (second.result().status_code, server.connections) == (200, 1)
+
+
+def test_a_call_is_not_partial_if_an_earlier_attempt_may_have_arrived():
+    partial = WeaviateConnectionError("cut")
+    partial.is_partial = True
+    transport = ScriptedTransport([WeaviateTimeoutError("no response"), partial])
+    connection = connection_over(transport, retry=weaviate.Retry(attempts=1))
+
+    with pytest.raises(WeaviateConnectionError, match="cut") as raised:
+        connection.send(replace(UPLOAD, repeatable=True))
+
+    assert (raised.value.attempts, raised.value.is_partial) == (2, False)
 
 
 @pytest.mark.parametrize("tls", [None, server_context()], ids=["http", "https"])
