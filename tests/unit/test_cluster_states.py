@@ -402,6 +402,15 @@ def test_an_exact_delete_asks_a_quorum_for_its_matches_by_default(level, found):
     assert set(re.findall(r"consistency_level=(\w+)", str(node.lines))) <= {level or "QUORUM"}
 
 
+def test_an_update_waits_for_a_node_that_is_loading_its_objects():
+    node = Node(7)
+    node.loading_until = node.clock() + 20
+
+    node.client.batch.update_objects("Note", PAID[:7], parallel=1)
+
+    assert node.statuses() == ["paid"] * 7
+
+
 def test_an_update_waits_for_a_replica_that_has_just_frozen():
     text = 'search index note: cannot achieve consistency level "QUORUM": read error: context deadline exceeded'
     node = Node()

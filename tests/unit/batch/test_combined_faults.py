@@ -137,6 +137,16 @@ def test_a_dynamic_batch_shrinks_only_for_a_server_that_is_overloaded(make_batch
     assert (batch.recommended_num_objects < 40) == shrinks
 
 
+@pytest.mark.parametrize(("plan", "grows"), [([], True), ([[RATE_LIMIT] * 4], False)], ids=["stored", "rate limit"])
+def test_a_dynamic_batch_grows_after_fast_responses_unless_they_are_about_rejected_objects(make_batch, plan, grows):
+    batch = make_batch(Server(*plan), dynamic=True, batch_size=4)
+
+    add(batch, *map(uid, range(4)))
+
+    assert outcome(batch) == (4, 0, 0)
+    assert (batch.recommended_num_objects > 4) == grows
+
+
 # One uuid in several places
 
 PLACES = {"tenant": {"tenant": "b"}, "class": {"name": "Book", "tenant": "a"}}
@@ -364,6 +374,22 @@ def test_a_reference_that_was_there_before_is_not_reported_as_doubled(make_batch
     assert outcome(batch) == (3, 0, 0)
 
 
+def test_a_reference_that_another_client_adds_during_the_wait_for_a_late_write_is_no_failure(make_batch, clock):
+    server = Server("timeout")
+    server.carry_out([{"class": "Article", "id": ONE, "properties": {}}])
+    batch = make_batch(server)
+    due = clock.now + 10
+
+    def store_both(_):
+        if clock.now >= due:
+            server.carry_out(server.batches[0] * 2)
+
+    server.before_lookup = store_both
+    refer(batch)
+
+    assert (outcome(batch), len(server.batches)) == ((1, 0, 0), 1)
+
+
 @pytest.mark.parametrize("target_class", ["Book", None])
 @pytest.mark.filterwarnings("ignore:.*to_object_class_name")
 def test_a_failed_object_without_a_tenant_holds_back_the_references_of_any_tenant(make_batch, target_class):
@@ -430,6 +456,18 @@ def test_no_write_or_lookup_outlasts_the_timeout_of_a_flush(clock, total, first)
 
     assert server.deadlines[0] == start + first
     assert max(server.deadlines) <= start + 8
+
+
+def test_the_lookup_of_a_reference_does_not_outlast_the_timeout_of_a_flush(make_batch, clock):
+    server = Server("", "reset stored")
+    batch = make_batch(server)
+    add(batch, ONE)
+    refer(batch)
+    end = clock.now + 8
+
+    batch.flush(timeout=8)
+
+    assert server.deadlines == [end, end, end]
 
 
 @pytest.mark.parametrize("seconds", [1, 2, 3, 18, 20, 40])

@@ -255,6 +255,17 @@ def test_the_error_of_a_connection_that_is_lost_late_names_the_setting_of_the_se
         batch.flush()
 
 
+@pytest.mark.parametrize("fault", ["reset", "timeout"])
+def test_other_errors_do_not_name_that_setting(make_batch, fault):
+    batch = make_batch(FaultServer(fault), connection_error_retries=0, timeout_retries=0)
+
+    add(batch, IDS[0])
+    with pytest.raises(WeaviateBaseError) as raised:
+        batch.flush()
+
+    assert "--write-timeout" not in str(raised.value)
+
+
 def test_after_a_timeout_changed_objects_are_sent_again(make_batch):
     server = FaultServer("", "timeout")
     batch = make_batch(server)
@@ -414,9 +425,13 @@ def test_a_late_copy_of_a_reference_is_reported_if_the_response_to_its_retry_was
     batch.flush()
 
     assert (server.references.total(), [item.stored for item in batch.failed_references]) == (2, [None])
+    assert sum(clock.slept) < 60
 
 
-@pytest.mark.parametrize(("fault", "seconds", "waits"), [("reset", 1, False), ("reset", 61, True), ("504", 1, True)])
+@pytest.mark.parametrize(
+    ("fault", "seconds", "waits"),
+    [("reset", 1, False), ("reset", 61, True), ("502", 1, False), ("500", 61, False), ("504", 1, True)],
+)
 def test_a_late_write_is_expected_only_if_a_proxy_may_have_timed_out(make_batch, clock, fault, seconds, waits):
     server = FaultServer(fault)
     server.before_batch = lambda items: clock.sleep(seconds if server.plan else 0)
@@ -429,6 +444,20 @@ def test_a_late_write_is_expected_only_if_a_proxy_may_have_timed_out(make_batch,
     batch.flush()
 
     assert (clock() > before) == waits
+
+
+def test_no_object_is_looked_up_after_the_watch_for_a_late_write_has_ended(make_batch, clock):
+    server = FaultServer("timeout")
+    batch = make_batch(server)
+    add(batch, IDS[0], n=1)
+    batch.flush()
+    clock.sleep(60)
+    server.lines.clear()
+
+    add(batch, IDS[0], n=2)
+    batch.flush()
+
+    assert len(server.lines) == 1
 
 
 def test_a_reference_that_is_found_after_its_only_request_is_not_waited_for(make_batch, clock):
