@@ -13,13 +13,18 @@ from tests.releases.releases import HERE
 FILES = sorted(HERE.glob("pickles/*.xz"))
 
 
+def close_all(clients):
+    """Close the sockets of clients. `close` of a client from `with_options` would leave them open."""
+    for client in clients:
+        client._connection._transport.close()
+
+
 @pytest.fixture(scope="module")
 def clients():
     with stored_pickles.serving():
         made = stored_pickles.clients()
         yield made
-        for client in made.values():
-            client.close()
+        close_all(made.values())
 
 
 @pytest.fixture(params=FILES, ids=lambda file: file.stem)
@@ -28,7 +33,16 @@ def load(request, monkeypatch):
     monkeypatch.syspath_prepend(HERE / request.param.stem)
     monkeypatch.delitem(sys.modules, "library", raising=False)
     stored = pickle.loads(lzma.decompress(request.param.read_bytes()))
-    return lambda kind: {key[1:]: pickle.loads(data) for key, data in stored.items() if key[0] == kind}
+    opened = []
+
+    def load(kind):
+        things = {key[1:]: pickle.loads(data) for key, data in stored.items() if key[0] == kind}
+        if kind == "client":
+            opened.extend(things.values())
+        return things
+
+    yield load
+    close_all(opened)
 
 
 def answer_to(query):
