@@ -132,14 +132,17 @@ class Patience:
                 self.saw_response()
                 return result
 
-    def retry_any_error(self, attempt: Callable[[], Flow[T]]) -> Flow[T]:
+    def retry_any_error(self, attempt: Callable[[], Flow[T]], *, may_be_refused: bool = False) -> Flow[T]:
         """Run the idempotent flow `attempt()`, and retry it after any error that a restarting node could cause.
 
         This is for jobs that need all nodes, and that may leave a class unavailable if they give up. While one node
         restarts, the other nodes fail in many ways. So every error status except 400, 401 and 403 is retried, whatever
         `Retry` the program has set. An attempt that makes progress calls `saw_response`, which resets the number of
         retries.
+
+        `may_be_refused` is for a flow that the server can refuse for good. It is not retried after a status below 500.
         """
+        is_transient = may_be_restart if may_be_refused else _may_be_node_restart
         waits = 0
         while True:
             successes = self._successes
@@ -149,7 +152,7 @@ class Patience:
                 waits = 1 if self._successes != successes else waits + 1
                 if waits > LONG_WAITS:
                     self._exhausted_retries = LONG_WAITS
-                if self._is_in_process or not _may_be_node_restart(error) or self._exhausted_retries >= LONG_WAITS:
+                if self._is_in_process or not is_transient(error) or self._exhausted_retries >= LONG_WAITS:
                     raise
                 if waits == 1:
                     _LOG.warning("a request of %s failed, and is tried again for a few minutes: %s", self._job, error)

@@ -85,6 +85,16 @@ def test_a_node_that_starts_at_any_moment_is_waited_for(way, tenant):
     assert first > 50
 
 
+@pytest.mark.parametrize("moment", ["POST /v1/objects", "Article_v2", "POST /v1/aliases"])
+@pytest.mark.parametrize("only", ["/objects", "/shards"])
+def test_a_node_that_stops_while_the_copy_is_prepared_is_waited_for(moment, only):
+    scene = Outage("new alias")
+
+    scene.apply_with_outage(moment, 20, only=only, is_carried_out=True)
+
+    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
 def test_a_starting_node_does_not_make_a_run_delete_the_checkpoint():
     scene = Outage("refill")
     crash_at(scene, AFTER_REFILL)
