@@ -476,6 +476,27 @@ def test_threads_get_their_own_responses(serve):
 
 
 @blocking
+def test_threads_that_send_the_first_requests_at_once_share_one_pool(serve, monkeypatch):
+    together = threading.Barrier(2, timeout=60)
+    semaphore = threading.Semaphore
+
+    def wait_for_the_other(exchange):
+        together.wait()
+        return respond()(exchange)
+
+    def when_both_make_a_pool(size):
+        together.wait()
+        return semaphore(size)
+
+    transport, _ = serve(wait_for_the_other, keep_alive=600)
+    with ThreadPoolExecutor(2) as pool, monkeypatch.context() as patch:
+        patch.setattr(threading, "Semaphore", when_both_make_a_pool)
+        list(pool.map(transport.send, [GET, GET], [SOON, SOON]))
+
+    assert transport.has_two_idle()
+
+
+@blocking
 def test_uploads_stay_on_their_connection_between_other_requests(serve):
     together = threading.Barrier(2)
 
