@@ -155,9 +155,9 @@ class Remote(Scene):
 class Worker(Clock):
     """A process with a connection to the server of a scene. Its pauses take no time, and call `on_poll`."""
 
-    def __init__(self, scene, script=None, on_poll=lambda: None):
+    def __init__(self, scene, script=None, on_poll=lambda: None, retry=None):
         super().__init__()
-        self.scene, self.on_poll = scene, on_poll
+        self.scene, self.on_poll, self.retry = scene, on_poll, retry
         self.network = ScriptedLocalMode(script)
         self.network.local = scene.server
 
@@ -167,7 +167,7 @@ class Worker(Clock):
             self.on_poll()
 
     def apply(self, wanted=WANTED, **options):
-        connection = connection_over(self.network, clock=self)
+        connection = connection_over(self.network, clock=self, retry=self.retry)
         connection.server_version, connection.apis.choice = "1.39.0", "graphql"
         return Schema(connection).apply(wanted, alias=self.scene.alias, **options)
 

@@ -8,10 +8,11 @@ import pytest
 
 import weaviate
 from tests.support.cluster import DELETION, Asked, error
-from tests.support.expiring_classes import create, store, uuid_of
+from tests.support.expiring_classes import DAY, create, store, uuid_of
 from tests.support.messages import reply_with
 from tests.support.stand_ins import URL, ScriptedLocalMode, answer
 from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException
+from weaviate.local.server_settings import Settings
 
 pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
 
@@ -22,14 +23,14 @@ class Memories(ScriptedLocalMode):
     """Local mode that `client` takes for a real server. In the tenants "a" and "b", 0 has expired, and 1 lives.
 
     `before` maps a kind of request to a function that runs first, and may return the response.
-    `now` is the clock of the header Date.
+    `now` is the clock of the header Date. `start` is the date or timestamp at which objects expire.
     """
 
-    def __init__(self, now=time.time):
-        super().__init__()
+    def __init__(self, now=time.time, start="until"):
+        super().__init__(settings=Settings(expiry_interval=DAY, minimum_ttl=0))
         self.now = now
         self.direct = weaviate.Client(URL, transport=self.local)
-        self.model = create(self.direct, multiTenancyConfig={"enabled": True})
+        self.model = create(self.direct, start, multiTenancyConfig={"enabled": True})
         self.direct.schema.add_class_tenants(self.model, ["a", "b"])
         for tenant in "ab":
             store(self.direct, self.model, [0, 1], {0}, tenant=tenant)
@@ -211,3 +212,29 @@ def test_a_key_that_may_not_read_removes_nothing():
         memories.create(0)
 
     assert sum(asked.is_write for asked in memories.asked) == 1
+
+
+def test_a_replacement_with_upsert_removes_the_expired_object_first(memories):
+    memories.client.data_object.replace(memories.model(uuid=uuid_of(0), n=9), upsert=True, tenant="a")
+
+    assert memories.numbers() == [9, 1]
+    assert memories.deletions()
+
+
+def test_it_renews_an_object_that_can_not_be_removed():
+    memories = Memories()
+    memories.before[DELETION] = status(403)
+
+    memories.client.data_object.replace(memories.model(uuid=uuid_of(0), n=9), upsert=True, tenant="a")
+
+    assert memories.numbers() == [9, 1]
+
+
+def test_it_fails_if_that_object_would_stay_expired_by_its_creation_time():
+    memories = Memories(now=lambda: time.time() + 3600, start="_creationTimeUnix")
+    memories.before[DELETION] = status(403)
+
+    with pytest.raises(weaviate.WeaviateBaseError, match="seems to have expired.* permission delete_data"):
+        memories.client.data_object.replace(memories.model(uuid=uuid_of(0), n=9), upsert=True, tenant="a")
+
+    assert memories.numbers() == [0, 1]

@@ -10,7 +10,7 @@ import pytest
 from tests.support.definitions import ONE, TWO
 from tests.support.migrations import AFTER_REFILL, CONVERTED, OLD, Crash, Scene, Worker, classes, each_way, kill_at
 from tests.support.stand_ins import answer
-from weaviate import Tenant
+from weaviate import Retry, Tenant
 from weaviate.connect.transport import Deadline
 from weaviate.exceptions import MigrationError, WeaviateBaseError, WeaviateConnectionError, WeaviateTimeoutError
 
@@ -24,6 +24,10 @@ def text_of(request):
 
 def is_write(request):
     return request.method != "GET" and "graphql" not in request.target
+
+
+def is_heartbeat(request):
+    return request.method == "PATCH" and request.target.endswith("2")
 
 
 class Proxy:
@@ -100,8 +104,9 @@ def writes_of(way, tenant):
     """Return each write of a migration as a function that recognizes it: by its kind, and its number among these."""
 
     def kind_of(request):
-        is_heartbeat = request.method == "PATCH" and request.target.endswith("2")
-        return None if is_heartbeat else (request.method, request.template, b"Incomplete" in (request.content or b""))
+        if is_heartbeat(request):
+            return None
+        return request.method, request.template, b"Incomplete" in (request.content or b"")
 
     def chooser(kind, number):
         seen = []
@@ -162,6 +167,25 @@ def test_the_copy_of_a_refill_is_kept_while_a_delete_of_the_class_may_land(fate,
     assert len(proxy.errors) == (fate != "is killed")
 
 
+def test_it_is_not_kept_for_a_delete_that_the_server_has_refused():
+    scene, refusals = Scene("refill"), [answer(429)]
+
+    def refuse_once(request, send):
+        return refusals.pop() if refusals and DELETE_OF_CLASS in text_of(request) else send(request)
+
+    Worker(scene, refuse_once).apply()
+
+    assert (refusals, scene.objects(), scene.is_tidy()) == ([], CONVERTED, True)
+
+
+def test_a_late_delete_does_not_hit_an_alias_and_so_the_stalled_run_reports_no_loss(monkeypatch):
+    scene = Scene("new alias")
+
+    proxy = holding(scene, DELETE_OF_CLASS, "stalls", monkeypatch)
+
+    assert (proxy.errors, scene.objects()) == ([], proxy.edited)
+
+
 @pytest.mark.parametrize("way", ["new alias", "refill"])
 def test_giving_up_keeps_the_copy_while_a_delete_of_the_class_may_land(way):
     scene = Scene(way)
@@ -209,6 +233,42 @@ def test_a_run_that_was_taken_over_freezes_no_further_tenant_and_frees_the_last_
 
     statuses = {shard["status"] for shard in scene.client.schema.get_class_shards("Article")}
     assert (len(freezes), statuses, scene.is_tidy()) == (1, {"READY"}, True)
+
+
+class LostCheckpoint:
+    """Once requests with each of some texts have come in turn, the run stalls, and its checkpoint can't be read."""
+
+    def __init__(self, monkeypatch, *parts):
+        self.monkeypatch, self.parts = monkeypatch, list(parts)
+
+    def __call__(self, request, send):
+        if not self.parts and "GET /v1/objects/Article_migration/" in text_of(request):
+            return answer(500)
+        if self.parts and self.parts[0] in text_of(request):
+            self.parts.pop(0)
+            later = time.time() + 60
+            self.monkeypatch.setattr(time, "time", lambda: later)
+        return send(request)
+
+
+def test_a_stalled_run_that_can_not_tell_whether_it_was_taken_over_writes_nothing(monkeypatch):
+    scene = Scene("new alias")
+    worker = Worker(scene, LostCheckpoint(monkeypatch, "POST /v1/aliases"))
+
+    with pytest.raises(WeaviateBaseError, match="500"):
+        worker.apply()
+
+    assert not [request for request in worker.network.requests if request.method == "PUT"]
+
+
+def test_it_still_makes_a_class_writable_again(monkeypatch):
+    scene = Scene("moved alias")
+    script = LostCheckpoint(monkeypatch, "PUT /v1/aliases/Article ", "GET /v1/schema/Article_v2/shards")
+
+    with pytest.raises(WeaviateBaseError, match="500"):
+        Worker(scene, script).apply(keep_old=True)
+
+    assert [shard["status"] for shard in scene.client.schema.get_class_shards("Article_v2")] == ["READY"]
 
 
 def failing_once(failure, then=()):
@@ -267,3 +327,51 @@ def test_a_batch_that_ended_with_the_server_is_no_risk():
     Worker(scene, failing_once(WeaviateConnectionError("cut"), then=[refused])).apply()
 
     assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
+def test_a_server_that_has_stopped_does_not_explain_a_timeout():
+    refused = WeaviateConnectionError("refused")
+    refused.sent = False
+
+    with pytest.raises(MigrationError, match="They would undo"):
+        Worker(Scene("new alias"), failing_once(WeaviateTimeoutError("late"), then=[refused])).apply()
+
+
+def failing_until_probed(status, readiness):
+    """Return a script that answers batches with `status`, until the client has asked whether the server is ready."""
+    probes = [answer(readiness)]
+
+    def script(request, send):
+        if probes and request.target.endswith("/ready"):
+            return probes.pop()
+        return answer(status) if probes and "/batch/" in request.target else send(request)
+
+    return script
+
+
+@pytest.mark.parametrize("readiness", [500, 503])
+def test_a_batch_that_a_proxy_has_cut_is_no_risk_if_the_server_was_down(readiness):
+    scene = Scene("new alias")
+
+    Worker(scene, failing_until_probed(502, readiness), retry=Retry()).apply()
+
+    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
+@pytest.mark.parametrize(("status", "readiness"), [(502, 200), (504, 503)])
+def test_it_is_a_risk_if_the_server_was_up_or_the_proxy_has_stopped_waiting(status, readiness):
+    with pytest.raises(MigrationError, match="They would undo"):
+        Worker(Scene("new alias"), failing_until_probed(status, readiness), retry=Retry()).apply()
+
+
+@pytest.mark.parametrize("part", ["GET /v1/objects?after=&class=Article_v2", "PATCH /v1/objects/"])
+def test_an_unanswered_read_or_checkpoint_is_no_risk(part):
+    scene, failures = Scene("new alias"), [answer(504)]
+
+    def time_out_once(request, send):
+        is_chosen = part in text_of(request) and "Article_v2" in classes(scene) and not is_heartbeat(request)
+        return failures.pop() if failures and is_chosen else send(request)
+
+    Worker(scene, time_out_once).apply()
+
+    assert (failures, scene.objects(), scene.is_tidy()) == ([], CONVERTED, True)
