@@ -500,7 +500,9 @@ def test_a_delete_reaches_what_an_update_has_left_out(admin, caplog, selection):
 
 def test_the_log_has_the_sum_of_all_pages(server, caplog):
     with weaviate.Client(server(NEWEST, env=NO_CLEAN_UP | {"QUERY_MAXIMUM_RESULTS": "10"}).url) as client:
-        memory = all_expired(client, "_lastUpdateTimeUnix", size=30)
+        memory = create(client, "_lastUpdateTimeUnix")
+        # Between hidden objects with consecutive uuids, it takes hundreds of requests to find the end of a page.
+        client.batch.import_objects([{"n": n} for n in range(30)], memory, uuid="n")
 
         assert client.batch.update_objects(memory, {"text": "old"}, where=memory.n > 0).updated == 0
 
