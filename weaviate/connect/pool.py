@@ -216,7 +216,7 @@ def _reset_if_unsent(connected: socket.socket) -> bool:
         import ctypes
         import fcntl
 
-        connect = ctypes.CDLL(None).connect
+        connect = ctypes.CDLL(None).connect  # loaded first, so that the reset follows the check at once
         nowhere = bytes(16)  # an address of the family AF_UNSPEC, which `socket` can't express
         has_unsent = any(fcntl.ioctl(connected.fileno(), 0x894B, bytes(4)))  # SIOCOUTQNSD
         return has_unsent and connect(connected.fileno(), nowhere, len(nowhere)) == 0
