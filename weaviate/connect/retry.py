@@ -153,6 +153,12 @@ def will_pass(response: Response, statuses: Container[int] = TRANSIENT_STATUSES)
     return status == 500 and _OVERLOAD in content
 
 
+def is_proxy_timeout(status: int | None, seconds: float) -> bool:
+    """Return True if a response that came after `seconds` says that a proxy has stopped waiting for the server."""
+    # Some proxies report their timeout as 502 or 503, which otherwise mean that the server is down or busy.
+    return status in {504, 524} or (status in {502, 503} and seconds >= SLOW_SECONDS)
+
+
 def retry_after(outcome: Outcome, now: float) -> float | None:
     """Return the seconds that the Retry-After header of a response asks for, or None."""
     if isinstance(outcome, WeaviateConnectionError):

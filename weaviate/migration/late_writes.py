@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from weaviate.connect.flow import Concurrent, Send, Together, intercept
 from weaviate.connect.operations import Operation
 from weaviate.connect.repeatable import may_be_timeout
+from weaviate.connect.retry import is_proxy_timeout
 from weaviate.connect.startup import READY
 from weaviate.connect.transport import QUERY_PATHS
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
@@ -43,7 +44,8 @@ def while_owner(flow: Flow[T], check_owner: Callable[[], Flow[None]]) -> Flow[T]
 class UnansweredWrites:
     """Records the writes of a run for which the client or a proxy stopped waiting, even if a retry succeeded."""
 
-    def __init__(self) -> None:
+    def __init__(self, clock: Callable[[], float]) -> None:
+        self._clock = clock
         self._timed_out: set[str] = set()
         self._cut_off: set[str] = set()
 
@@ -66,15 +68,17 @@ class UnansweredWrites:
             step = replace(step, steps=[self.watch(each) for each in step.steps])
         if not isinstance(step, Send):
             return (yield step)
+        started = self._clock()
         try:
             response = yield step
         except WeaviateConnectionError as error:
-            self._record(step.request, error)
+            self._record(step.request, error, started)
             raise
-        self._record(step.request, response)
+        self._record(step.request, response, started)
         return response
 
-    def _record(self, request: Request, outcome: Outcome) -> None:
+    def _record(self, request: Request, outcome: Outcome, started: float) -> None:
+        is_unanswered = may_be_timeout(outcome)
         if isinstance(outcome, WeaviateConnectionError):
             is_down = not outcome.sent
             is_cut_off = not isinstance(outcome, WeaviateTimeoutError)
@@ -83,9 +87,10 @@ class UnansweredWrites:
             is_down = request.template == READY.template and outcome.status_code >= 500
             is_cut_off = outcome.status_code == 502
             is_partial = outcome.status_code == 408  # "the request did not arrive whole"
+            is_unanswered |= is_proxy_timeout(outcome.status_code, self._clock() - started)
         if is_down:  # a server that has stopped explains the lost connections, and its requests have ended with it
             self._cut_off.clear()
-        elif may_be_timeout(outcome) and not is_partial and _is_write(request.method, request.template):
+        elif is_unanswered and not is_partial and _is_write(request.method, request.template):
             requests = self._cut_off if is_cut_off else self._timed_out
             requests.add(f"{request.method} {request.template}")
 

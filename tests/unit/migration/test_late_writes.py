@@ -299,6 +299,22 @@ def test_a_run_with_an_unanswered_batch_finishes_and_says_what_may_be_undone(fai
     assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
 
 
+@pytest.mark.parametrize(("seconds", "is_risk"), [(0, False), (30, True)])
+def test_status_503_is_the_timeout_of_a_proxy_only_if_it_took_long(caplog, seconds, is_risk):
+    fail = failing_once(answer(503))
+
+    def script(request, send):
+        response = fail(request, send)
+        if response.status_code == 503:
+            worker.sleep(seconds)
+        return response
+
+    worker = Worker(Scene("new alias"), script)
+    worker.apply(accept=["writers"])
+
+    assert ("They would undo" in caplog.text) == is_risk
+
+
 def test_with_writers_accepted_an_unanswered_batch_is_only_logged(caplog):
     Worker(Scene("new alias"), failing_once(answer(504))).apply(accept=["writers"])
 
