@@ -142,7 +142,6 @@ class Patience:
 
         `may_be_refused` is for a flow that the server can refuse for good. It is not retried after a status below 500.
         """
-        is_transient = may_be_restart if may_be_refused else _may_be_node_restart
         waits = 0
         while True:
             successes = self._successes
@@ -152,7 +151,8 @@ class Patience:
                 waits = 1 if self._successes != successes else waits + 1
                 if waits > LONG_WAITS:
                     self._exhausted_retries = LONG_WAITS
-                if self._is_in_process or not is_transient(error) or self._exhausted_retries >= LONG_WAITS:
+                is_transient = _may_be_node_restart(error, may_be_refused=may_be_refused)
+                if self._is_in_process or not is_transient or self._exhausted_retries >= LONG_WAITS:
                     raise
                 if waits == 1:
                     _LOG.warning("a request of %s failed, and is tried again for a few minutes: %s", self._job, error)
@@ -341,10 +341,12 @@ def _retry_limit(error: BaseException) -> int:
     return waits_for(response.text) if response.status_code >= 500 or lacks_leader(response.text) else 0
 
 
-def _may_be_node_restart(error: WeaviateBaseError) -> bool:
+def _may_be_node_restart(error: WeaviateBaseError, *, may_be_refused: bool) -> bool:
     """Return True if the restart of a node could explain an error. A starting node causes 404, 422 and 500."""
     if isinstance(error, WeaviateConnectionError):
         return not error.is_lasting
+    if may_be_refused:
+        return may_be_restart(error)
     if isinstance(error, UnexpectedStatusCodeException):
         return error.status_code not in {400, 401, 403}
     return getattr(error, "may_pass", False)

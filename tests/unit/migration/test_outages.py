@@ -7,10 +7,26 @@ from itertools import count
 import pytest
 
 from tests.support.definitions import THREE
-from tests.support.migrations import AFTER_REFILL, BEFORE_SWITCH, CONVERTED, UNCHANGED, WANTED, Scene, crash_at, once
+from tests.support.migrations import (
+    AFTER_REFILL,
+    BEFORE_SWITCH,
+    CONVERTED,
+    UNCHANGED,
+    WANTED,
+    Scene,
+    Worker,
+    crash_at,
+    once,
+)
 from tests.support.stand_ins import Clock, answer, connection_over
 from weaviate.config import Retry
-from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
+from weaviate.exceptions import (
+    MigrationError,
+    UnexpectedStatusCodeException,
+    WeaviateBaseError,
+    WeaviateConnectionError,
+    WeaviateTimeoutError,
+)
 from weaviate.schema import Schema
 
 DOWN = answer(500, {"error": [{"message": "node down"}]})
@@ -93,6 +109,44 @@ def test_a_node_that_stops_while_the_copy_is_prepared_is_waited_for(moment, only
     scene.apply_with_outage(moment, 20, only=only, is_carried_out=True)
 
     assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
+def fail_to_create_the_copy(*failures):
+    waiting = list(failures)
+
+    def script(request, send):
+        if not (waiting and request.target == "/v1/schema" and b'"Article_v2"' in (request.content or b"")):
+            return send(request)
+        if isinstance(failure := waiting.pop(0), Exception):
+            raise failure
+        return failure
+
+    return script
+
+
+@pytest.mark.parametrize("failure", [answer(429), WeaviateTimeoutError("timed out")])
+def test_the_copy_is_created_again_after_a_rate_limit_or_a_timeout(failure):
+    scene = Scene("new alias")
+
+    Worker(scene, fail_to_create_the_copy(failure), retry=Retry()).apply(accept=["writers"])
+
+    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+
+
+def untrusted_certificate():
+    error = WeaviateConnectionError("certificate verify failed")
+    error.sent, error.is_lasting = False, True
+    return error
+
+
+@pytest.mark.parametrize(("failure", "text"), [(answer(422), "422"), (untrusted_certificate(), "certificate")])
+def test_a_lasting_error_of_creating_the_copy_is_not_retried(failure, text):
+    scene = Scene("new alias")
+
+    with pytest.raises(WeaviateBaseError, match=text):
+        Worker(scene, fail_to_create_the_copy(failure), retry=Retry()).apply()
+
+    assert scene.objects() == UNCHANGED
 
 
 def test_a_starting_node_does_not_make_a_run_delete_the_checkpoint():
