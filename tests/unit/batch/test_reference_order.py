@@ -1,0 +1,35 @@
+"""An import keeps the order of the references that it adds after their object."""
+
+import threading
+from itertools import count
+
+import weaviate
+from tests.support.stand_ins import URL, ScriptedLocalMode
+from weaviate.util import generate_uuid5
+
+PAPER = {"class": "Paper", "vectorizer": "none", "properties": [{"name": "cites", "dataType": ["Paper"]}]}
+
+
+def test_a_list_that_fills_several_requests_keeps_its_order_with_several_workers():
+    source, *targets = map(generate_uuid5, range(7))
+    beacons = [f"weaviate://localhost/Paper/{uuid}" for uuid in targets]
+    rows = [{"id": source, "cites": [{"beacon": beacon} for beacon in beacons]}, *({"id": uuid} for uuid in targets)]
+    numbers, is_overtaken = count(), threading.Event()
+
+    def delay_the_first_references(request, send):
+        if "/batch/references" not in request.target:
+            return send(request)
+        if next(numbers) == 0:
+            is_overtaken.wait(0.2)
+        response = send(request)
+        is_overtaken.set()
+        return response
+
+    with weaviate.Client(URL, transport=ScriptedLocalMode(delay_the_first_references), startup_period=None) as client:
+        client.schema.create_class(PAPER)
+        client.batch.configure(batch_size=2, dynamic=False, num_workers=3, callback=None)
+        result = client.batch.import_objects(rows, "Paper")
+        stored = client.data_object.get_by_id(source, class_name="Paper")["properties"]["cites"]
+
+    assert (result.failed, next(numbers) > 1) == ([], True)
+    assert [reference["beacon"] for reference in stored] == beacons
