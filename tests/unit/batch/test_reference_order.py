@@ -33,3 +33,18 @@ def test_a_list_that_fills_several_requests_keeps_its_order_with_several_workers
 
     assert (result.failed, next(numbers) > 1) == ([], True)
     assert [reference["beacon"] for reference in stored] == beacons
+
+
+def test_a_request_ends_between_two_lists_so_that_workers_need_not_wait_for_each_other():
+    uuids = list(map(generate_uuid5, range(7)))
+    cites = [{"beacon": f"weaviate://localhost/Paper/{uuid}"} for uuid in uuids[4:]]
+    rows = [{"id": uuid, "cites": cites} for uuid in uuids[:4]] + [{"id": uuid} for uuid in uuids[4:]]
+    server = ScriptedLocalMode(lambda request, send: send(request))
+
+    with weaviate.Client(URL, transport=server, startup_period=None) as client:
+        client.schema.create_class(PAPER)
+        client.batch.configure(batch_size=4, dynamic=False, callback=None)
+        client.batch.import_objects(rows, "Paper")
+
+    sizes = [request.content.count(b'"from"') for request in server.requests if "/batch/references" in request.target]
+    assert sizes == [3, 3, 3, 3]
