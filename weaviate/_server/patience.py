@@ -22,10 +22,10 @@ from weaviate._server.replicas import ReplicasUnknownError
 from weaviate.config import Retry
 from weaviate.connect.flow import Pause, intercept
 from weaviate.connect.operations import Operation, unexpected_status
-from weaviate.connect.repeatable import is_repeatable, may_be_timeout
-from weaviate.connect.retry import SLOW_SECONDS, backoff, will_pass
+from weaviate.connect.repeatable import is_repeatable
+from weaviate.connect.retry import SLOW_SECONDS, backoff, is_proxy_timeout, will_pass
 from weaviate.connect.startup import META, READY
-from weaviate.connect.transport import Request, Response
+from weaviate.connect.transport import Request, Response, is_unreachable, mark_sent_earlier
 from weaviate.exceptions import (
     AuthenticationFailedException,
     UnexpectedStatusCodeException,
@@ -71,12 +71,14 @@ class Attempts:
       connection does not retry itself.
     * `outages`: the number of failures so far that may mean that the server is unavailable.
     * `refusals`: the number of failures so far because of a provider or a starting node.
+    * `was_sent`: True if any attempt so far was sent.
     """
 
     class_name: str | None = None
     retries: int = 0
     outages: int = 0
     refusals: int = 0
+    was_sent: bool = False
 
 
 class Patience:
@@ -175,6 +177,9 @@ class Patience:
 
         Return False if the error is permanent, or if the retries are used up. This method updates `attempts`.
         """
+        if attempts.was_sent:
+            mark_sent_earlier(error)
+        attempts.was_sent = not isinstance(error, WeaviateConnectionError) or error.sent
         if self._policy.settings is None or self._is_over:
             return False
         if waits := _retry_limit(error):
@@ -267,7 +272,7 @@ class Patience:
             try:
                 response = yield step
             except WeaviateConnectionError as error:
-                may_retry = is_safe or not error.sent
+                may_retry = is_safe or is_unreachable(error)
                 if not may_retry or not (yield from self.wait_after(error, attempts)):
                     raise
                 continue
@@ -299,7 +304,7 @@ def may_pass(error: BaseException) -> bool:
 def may_be_restart(error: WeaviateBaseError) -> bool:
     """Return True if an error may come from a server that is down or starting, or from a proxy in front of it."""
     if isinstance(error, WeaviateTimeoutError):
-        return not error.sent
+        return is_unreachable(error)
     return isinstance(error, WeaviateConnectionError) or getattr(error, "status_code", 0) >= 500
 
 
@@ -314,11 +319,14 @@ def may_be_stored(error: WeaviateBaseError) -> bool:
 
 def took_too_long(outcome: Outcome, seconds: float, read_timeout: float = math.inf) -> bool:
     """Return True if the client, a proxy or the server gave up on a request, which a smaller one may avoid."""
+    if is_unreachable(outcome):
+        return False
     if isinstance(outcome, WeaviateTimeoutError):
-        return outcome.sent and (outcome.is_total or seconds >= min(_QUICK_SECONDS, read_timeout))
-    if isinstance(outcome, WeaviateConnectionError) or outcome.status_code == 502:
-        return may_be_timeout(outcome) and seconds >= SLOW_SECONDS
-    return seconds >= _QUICK_SECONDS and (may_be_timeout(outcome) or is_upload_cut(outcome))
+        return outcome.is_total or seconds >= min(_QUICK_SECONDS, read_timeout)
+    if isinstance(outcome, WeaviateConnectionError):
+        return seconds >= SLOW_SECONDS
+    is_too_slow_for_server = outcome.status_code == 408 or is_upload_cut(outcome)
+    return seconds >= _QUICK_SECONDS and (is_too_slow_for_server or is_proxy_timeout(outcome.status_code, seconds))
 
 
 def seconds_before(number: int, retry: Retry) -> float:

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.message_api import is_from_message_api
 from weaviate.connect.operations import unexpected_status
+from weaviate.connect.retry import is_proxy_timeout
 from weaviate.connect.transport import QUERY_PATHS, extend_message
 from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError
 from weaviate.types import is_object
@@ -91,11 +92,12 @@ def may_have_run(outcome: Outcome) -> bool:
     return status in {408, 499} or not (300 <= status < 500 or status in {501, 505})
 
 
-def may_be_timeout(outcome: Outcome) -> bool:
-    """Return True if the client, a proxy or the server may have stopped waiting for the answer."""
+def may_be_timeout(outcome: Outcome, seconds: float) -> bool:
+    """Return True if the client, a proxy or the server may have stopped waiting for the answer after `seconds`."""
     if isinstance(outcome, WeaviateConnectionError):
         return outcome.sent
-    return outcome.status_code in {408, 502, 504, 524}
+    # A quick 502 is how a proxy reports a lost connection.
+    return outcome.status_code in {408, 502} or is_proxy_timeout(outcome.status_code, seconds)
 
 
 def timeout_error(outcome: Outcome) -> WeaviateBaseError:

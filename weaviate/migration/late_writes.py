@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from weaviate.connect.flow import Concurrent, Send, Together, intercept
 from weaviate.connect.operations import Operation
 from weaviate.connect.repeatable import may_be_timeout
-from weaviate.connect.retry import is_proxy_timeout
 from weaviate.connect.startup import READY
 from weaviate.connect.transport import QUERY_PATHS
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
@@ -78,7 +77,7 @@ class UnansweredWrites:
         return response
 
     def _record(self, request: Request, outcome: Outcome, started: float) -> None:
-        is_unanswered = may_be_timeout(outcome)
+        is_unanswered = may_be_timeout(outcome, self._clock() - started)
         if isinstance(outcome, WeaviateConnectionError):
             is_down = not outcome.sent
             is_cut_off = not isinstance(outcome, WeaviateTimeoutError)
@@ -87,7 +86,6 @@ class UnansweredWrites:
             is_down = request.template == READY.template and outcome.status_code >= 500
             is_cut_off = outcome.status_code == 502
             is_partial = outcome.status_code == 408  # "the request did not arrive whole"
-            is_unanswered |= is_proxy_timeout(outcome.status_code, self._clock() - started)
         if is_down:  # a server that has stopped explains the lost connections, and its requests have ended with it
             self._cut_off.clear()
         elif is_unanswered and not is_partial and _is_write(request.method, request.template):
