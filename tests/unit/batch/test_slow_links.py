@@ -55,7 +55,9 @@ def send(batch, count):
 
 
 @on_both_apis
-@pytest.mark.parametrize("ending", [*CUT_MESSAGES, WeaviateTimeoutError, WeaviateConnectionError, 408, 502, 504, 524])
+@pytest.mark.parametrize(
+    "ending", [*CUT_MESSAGES, WeaviateTimeoutError, WeaviateConnectionError, 408, 502, 503, 504, 524]
+)
 def test_a_size_that_was_too_slow_is_not_tried_again_nor_sent_as_json(clock, ending, use_messages):
     link = ThinLink(clock, 5, ending)
 
