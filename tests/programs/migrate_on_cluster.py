@@ -39,7 +39,6 @@ CAUSES = {
     "may be lost: repeat them": "writers, during the switch",
     "--accept replicas": "replicas",
     "The old class": "old class kept",
-    "the plan was carried out": "a write without a response",
 }
 
 

@@ -14,7 +14,7 @@ from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 from weaviate.migration.checkpoints import SERVER_ERRORS
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Iterable
 
     from weaviate.connect.flow import Flow, FlowStep, Steps
     from weaviate.connect.retry import Outcome
@@ -45,26 +45,31 @@ class UnansweredWrites:
 
     def __init__(self, clock: Callable[[], float]) -> None:
         self._clock = clock
+        self._classes: set[str] = set()
         self._timed_out: set[str] = set()
         self._cut_off: set[str] = set()
 
-    def watch(self, steps: Steps[T]) -> Steps[T]:
-        """Run steps, and record their unanswered writes."""
+    def watch(self, steps: Steps[T], classes: Iterable[str]) -> Steps[T]:
+        """Run the steps that migrate these classes, and record their unanswered writes."""
+        self._classes.update(classes)
         return intercept(steps, self._send)
 
     def describe(self) -> str:
-        """Return the sentences that say what these writes may undo, or "" if there are none."""
+        """Return the sentences that say what these writes may undo and what to do, or "" if there are none."""
         requests = ", ".join(sorted(self._timed_out | self._cut_off))
         if not requests:
             return ""
+        classes = ", ".join(sorted(self._classes))
         return (
-            f"Some requests got no response, and may still reach the server ({requests}). They would undo what "
-            "programs have changed or deleted by then. Restart any proxy that may hold them, before programs write."
+            f"Some requests for {classes} got no response, and the server may still carry them out ({requests}). They "
+            "would undo what programs have changed or deleted by then. Wait a minute before programs write. If a proxy "
+            "may hold the requests, restart it first. If programs have written already, check the objects that they "
+            "changed or deleted."
         )
 
     def _send(self, step: Any) -> Steps[Any]:
         if isinstance(step, Together):
-            step = replace(step, steps=[self.watch(each) for each in step.steps])
+            step = replace(step, steps=[intercept(each, self._send) for each in step.steps])
         if not isinstance(step, Send):
             return (yield step)
         started = self._clock()

@@ -109,7 +109,7 @@ class ClassPlan:
     round_trip: float = field(default=0.0, repr=False, compare=False)
     """The measured seconds of a small request, if the plan has a copy."""
     discarded_vectors: tuple[str, ...] = field(default=(), repr=False, compare=False)
-    """The vectors whose values the user has stored, and which a vectorizer is going to replace."""
+    """The vectors whose values the user may have stored, and which a vectorizer is going to replace."""
 
     def __bool__(self) -> bool:
         return bool(self.obstacles) or any(change.takes != "nothing" for change in self.changes)

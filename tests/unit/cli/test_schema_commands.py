@@ -71,6 +71,22 @@ def test_yes_does_not_confirm_a_copy_that_the_plan_did_not_have(command):
     assert (finished.status, "copy" in finished.out, "without --yes" in finished.err) == (1, False, True)
 
 
+def test_apply_prints_a_write_without_a_response_and_has_status_0(command):
+    server, failures = Server("a.db"), [answer(504)]
+
+    def respond(request):
+        is_batch = "/batch/objects" in request.target or request.target.endswith("BatchObjects")
+        return failures.pop() if failures and is_batch else server.respond(request)
+
+    with serving(respond) as url:
+        finished = command("schema", "apply", *ARGUMENTS, "--url", url, "--yes")
+    server.close()
+
+    assert finished.status == 0
+    assert "Some requests for Article got no response" in finished.out
+    assert objects("a.db") == [({"words": 12}, [1.0, 2.0])]
+
+
 @pytest.mark.parametrize("arguments", [["missing.json"], ["a.db"], ["wanted.json", "--rename", "Article.title"]])
 def test_an_error_of_diff_has_status_2(command, arguments):
     finished = command("schema", "diff", *arguments, "--url", "a.db")

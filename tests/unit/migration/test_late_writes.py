@@ -8,7 +8,7 @@ from contextlib import suppress
 import pytest
 
 from tests.support.definitions import ONE, TWO
-from tests.support.migrations import AFTER_REFILL, CONVERTED, OLD, Crash, Scene, Worker, classes, each_way, kill_at
+from tests.support.migrations import AFTER_REFILL, CONVERTED, FORBIDDEN, OLD, WANTED, Crash, Scene, Worker, classes, each_way, kill_at
 from tests.support.stand_ins import answer
 from weaviate import Retry, Tenant
 from weaviate.connect.transport import Deadline
@@ -16,6 +16,7 @@ from weaviate.exceptions import MigrationError, WeaviateBaseError, WeaviateConne
 
 DELETE_OF_CLASS = "DELETE /v1/schema/Article "
 FREEZE = 'PUT /v1/schema/Article/shards/a {"status":"READONLY"}'
+RISK = "They would undo"
 
 
 def text_of(request):
@@ -143,7 +144,7 @@ def test_whichever_write_lands_late_nothing_is_lost_in_silence(way, tenant, fate
         held += 1
         write = text_of(proxy.held)[:200]
         assert any(uuids >= {ONE, TWO} for uuids in uuids_by_class(scene).values()), write
-        said = " ".join([*proxy.errors, *([] if fate == "times out" else caplog.messages)])
+        said = " ".join([*proxy.errors, *caplog.messages])
         if DELETE_OF_CLASS in write and way == "refill":
             assert "Article_v2 is kept" in caplog.text
             continue
@@ -164,7 +165,7 @@ def test_the_copy_of_a_refill_is_kept_while_a_delete_of_the_class_may_land(fate,
 
     assert uuids_by_class(scene)["Article_v2"] == {ONE, TWO}
     assert "schema.delete_class('Article_v2')" in caplog.text
-    assert len(proxy.errors) == (fate != "is killed")
+    assert len(proxy.errors) == (fate == "stalls")
 
 
 def test_it_is_not_kept_for_a_delete_that_the_server_has_refused():
@@ -287,16 +288,34 @@ def failing_once(failure, then=()):
     return script
 
 
+@pytest.mark.parametrize("accept", [[], ["writers"]])
 @pytest.mark.parametrize(
     "failure", [WeaviateTimeoutError("late"), WeaviateConnectionError("cut"), answer(502), answer(504)]
 )
-def test_a_run_with_an_unanswered_batch_finishes_and_says_what_may_be_undone(failure):
+def test_a_run_with_an_unanswered_batch_finishes_and_says_what_may_be_undone(failure, accept, caplog):
     scene = Scene("new alias")
 
-    with pytest.raises(MigrationError, match=r"was carried out.*\(POST /batch/objects\)\. They would undo"):
-        Worker(scene, failing_once(failure)).apply()
+    plan = Worker(scene, failing_once(failure)).apply(accept=accept)
 
-    assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+    (warning,) = [record.message for record in caplog.records if RISK in record.message]
+    assert re.search(r"was carried out.* for Article got no response.*\(POST /batch/objects\)", warning)
+    assert re.search("Wait a minute.*If a proxy", warning)
+    assert (bool(plan), scene.objects(), scene.is_tidy()) == (True, CONVERTED, True)
+
+
+def test_the_warning_names_each_copied_class_and_no_other(caplog):
+    scene = Scene("new alias")
+    scene.client.schema.create_class(OLD | {"class": "Book"})
+    wanted = {"classes": [WANTED, WANTED | {"class": "Book"}, {"class": "Shelf"}]}
+
+    Worker(scene, failing_once(answer(504))).apply(wanted)
+
+    assert "requests for Article, Book got no response" in caplog.text
+
+
+def test_a_run_that_fails_after_an_unanswered_batch_names_it_in_the_error():
+    with pytest.raises(WeaviateBaseError, match="(?s)403.*requests for Article got no response"):
+        Worker(Scene("new alias"), failing_once(answer(504), then=[FORBIDDEN] * 3)).apply()
 
 
 @pytest.mark.parametrize(("seconds", "is_risk"), [(0, False), (30, True)])
@@ -310,15 +329,9 @@ def test_status_503_is_the_timeout_of_a_proxy_only_if_it_took_long(caplog, secon
         return response
 
     worker = Worker(Scene("new alias"), script)
-    worker.apply(accept=["writers"])
+    worker.apply()
 
-    assert ("They would undo" in caplog.text) == is_risk
-
-
-def test_with_writers_accepted_an_unanswered_batch_is_only_logged(caplog):
-    Worker(Scene("new alias"), failing_once(answer(504))).apply(accept=["writers"])
-
-    assert "They would undo" in caplog.text
+    assert (RISK in caplog.text) == is_risk
 
 
 def partial_upload():
@@ -328,29 +341,32 @@ def partial_upload():
 
 
 @pytest.mark.parametrize("failure", [partial_upload(), answer(408)])
-def test_a_batch_whose_upload_was_not_completed_is_no_risk(failure):
+def test_a_batch_whose_upload_was_not_completed_is_no_risk(failure, caplog):
     scene = Scene("new alias")
 
     Worker(scene, failing_once(failure)).apply()
 
     assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+    assert RISK not in caplog.text
 
 
-def test_a_batch_that_ended_with_the_server_is_no_risk():
+def test_a_batch_that_ended_with_the_server_is_no_risk(caplog):
     scene, refused = Scene("new alias"), WeaviateConnectionError("refused")
     refused.sent = False
 
     Worker(scene, failing_once(WeaviateConnectionError("cut"), then=[refused])).apply()
 
     assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+    assert RISK not in caplog.text
 
 
-def test_a_server_that_has_stopped_does_not_explain_a_timeout():
+def test_a_server_that_has_stopped_does_not_explain_a_timeout(caplog):
     refused = WeaviateConnectionError("refused")
     refused.sent = False
 
-    with pytest.raises(MigrationError, match="They would undo"):
-        Worker(Scene("new alias"), failing_once(WeaviateTimeoutError("late"), then=[refused])).apply()
+    Worker(Scene("new alias"), failing_once(WeaviateTimeoutError("late"), then=[refused])).apply()
+
+    assert RISK in caplog.text
 
 
 def failing_until_probed(status, readiness):
@@ -366,22 +382,24 @@ def failing_until_probed(status, readiness):
 
 
 @pytest.mark.parametrize("readiness", [500, 503])
-def test_a_batch_that_a_proxy_has_cut_is_no_risk_if_the_server_was_down(readiness):
+def test_a_batch_that_a_proxy_has_cut_is_no_risk_if_the_server_was_down(readiness, caplog):
     scene = Scene("new alias")
 
     Worker(scene, failing_until_probed(502, readiness), retry=Retry()).apply()
 
     assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
+    assert RISK not in caplog.text
 
 
 @pytest.mark.parametrize(("status", "readiness"), [(502, 200), (504, 503)])
-def test_it_is_a_risk_if_the_server_was_up_or_the_proxy_has_stopped_waiting(status, readiness):
-    with pytest.raises(MigrationError, match="They would undo"):
-        Worker(Scene("new alias"), failing_until_probed(status, readiness), retry=Retry()).apply()
+def test_it_is_a_risk_if_the_server_was_up_or_the_proxy_has_stopped_waiting(status, readiness, caplog):
+    Worker(Scene("new alias"), failing_until_probed(status, readiness), retry=Retry()).apply()
+
+    assert RISK in caplog.text
 
 
 @pytest.mark.parametrize("part", ["GET /v1/objects?after=&class=Article_v2", "PATCH /v1/objects/"])
-def test_an_unanswered_read_or_checkpoint_is_no_risk(part):
+def test_an_unanswered_read_or_checkpoint_is_no_risk(part, caplog):
     scene, failures = Scene("new alias"), [answer(504)]
 
     def time_out_once(request, send):
@@ -391,3 +409,4 @@ def test_an_unanswered_read_or_checkpoint_is_no_risk(part):
     Worker(scene, time_out_once).apply()
 
     assert (failures, scene.objects(), scene.is_tidy()) == ([], CONVERTED, True)
+    assert RISK not in caplog.text

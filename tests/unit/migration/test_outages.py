@@ -128,7 +128,7 @@ def fail_to_create_the_copy(*failures):
 def test_the_copy_is_created_again_after_a_rate_limit_or_a_timeout(failure):
     scene = Scene("new alias")
 
-    Worker(scene, fail_to_create_the_copy(failure), retry=Retry()).apply(accept=["writers"])
+    Worker(scene, fail_to_create_the_copy(failure), retry=Retry()).apply()
 
     assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
 
