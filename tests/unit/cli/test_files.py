@@ -507,3 +507,17 @@ def test_an_export_can_be_imported(
             expected = {name: value for name, value in expected.items() if value != ""}
         assert new[uuid]["properties"] == expected
         assert new[uuid]["vector"] == item["vector"]
+
+
+def test_an_import_that_skips_objects_says_if_they_lack_their_references(command, tmp_path):
+    uuid = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
+    file, database = tmp_path / "pages.json", str(tmp_path / "site.db")
+    file.write_text(json.dumps([{"id": uuid, "parent": [uuid]}]))
+    with weaviate.Client(path=database) as client:
+        client.schema.create_class({"class": "Page", "properties": [{"name": "parent", "dataType": ["Page"]}]})
+        client.data_object.create({}, "Page", uuid)
+
+    finished = command("import", str(file), "--class", "Page", "--url", database, "--if-exists", "skip")
+
+    assert finished.status == 0
+    assert "Skipped objects of Page lack references" in finished.err
