@@ -1,13 +1,17 @@
 """The requests by which imports and migrations add references whose targets were missing, and their interruptions."""
 
+import json
+from dataclasses import replace
 from uuid import UUID
 
 import pytest
 
 import weaviate
+from tests.support.cluster import Asked, item_errors
 from tests.support.definitions import prop
 from tests.support.migrations import FORBIDDEN, Crash
-from tests.support.stand_ins import ScriptedLocalMode
+from tests.support.stand_ins import ScriptedLocalMode, answer
+from weaviate.exceptions import MigrationError
 
 ONE, TWO, DELETED = (str(UUID(int=number)) for number in (1, 2, 3))
 PAGE = {
@@ -15,6 +19,7 @@ PAGE = {
     "invertedIndexConfig": {"indexNullState": True},
     "properties": [prop("title", "text"), prop("rank", "int"), prop("parent", "Page")],
 }
+RETYPED = PAGE | {"properties": [prop("title", "text"), prop("rank", "number"), prop("parent", "Page")]}
 ROOT = {"id": TWO, "title": "root"}
 
 
@@ -78,6 +83,34 @@ def test_a_row_whose_references_are_refused_fails_with_them():
     assert failed.object["parent"] == [{"beacon": f"weaviate://localhost/Page/{TWO}"}]
 
 
+@pytest.mark.parametrize("parent", [TWO, DELETED])
+def test_references_that_are_added_later_have_the_consistency_level_of_the_import(parent):
+    server = ScriptedLocalMode()
+    client = client_with_pages(server)
+    client.batch.configure(consistency_level="ALL")
+
+    client.batch.import_objects([child(parent), ROOT], "Page", uuid="id")
+
+    assert {Asked.of(request).level for request in server.requests if "references" in request.target} == {"ALL"}
+
+
+def test_a_row_fails_if_the_server_refuses_one_of_its_references_to_missing_objects():
+    def refuse_the_last(request, send):
+        asked = Asked.of(request)
+        if not asked.is_one_of("POST /batch/references"):
+            return send(request)
+        *accepted, _ = asked.body["references"]
+        stored = send(replace(request, content=json.dumps(accepted).encode()))
+        return answer(200, [*stored.json(), item_errors(asked, "the disk is full").json()[-1]])
+
+    client = client_with_pages(ScriptedLocalMode(refuse_the_last))
+
+    with pytest.warns(UserWarning, match="stored without its references.*the disk is full"):
+        result = client.batch.import_objects([child(TWO, DELETED), ROOT], "Page", uuid="id")
+
+    assert (result.stored, [item.uuid for item in result.failed]) == (1, [ONE])
+
+
 def test_a_reference_that_a_tenant_refuses_over_rest_fails_its_row():
     client = client_with_pages(ScriptedLocalMode(), PAGE | {"multiTenancyConfig": {"enabled": True}})
     client.schema.add_class_tenants("Page", [weaviate.Tenant("ada")])
@@ -118,12 +151,29 @@ def test_a_migration_that_is_run_again_removes_the_stand_ins(parents, last_reque
     server = ScriptedLocalMode()
     client = client_with_pages(server)
     client.batch.import_objects([child(*parents), ROOT], "Page", uuid="id")
-    wanted = PAGE | {"properties": [prop("title", "text"), prop("rank", "number"), prop("parent", "Page")]}
     crashing = ScriptedLocalMode(crash_in_refill)
     crashing.local = server.local
     with pytest.raises(Crash):
-        weaviate.Client(":memory:", transport=crashing).schema.apply(wanted)
+        weaviate.Client(":memory:", transport=crashing).schema.apply(RETYPED)
 
-    client.schema.apply(wanted)
+    client.schema.apply(RETYPED)
 
     assert parents_of_child(client) == parents
+
+
+def test_a_refill_keeps_a_reference_that_another_program_has_added():
+    def add_in_refill(request, send):
+        response = send(request)
+        is_batch = Asked.of(request).is_one_of("BatchObjects|POST /batch/objects")
+        if is_batch and b"Page_v2" not in request.content and other.data_object.exists(ONE, "Page"):
+            other.data_object.reference.add(ONE, "parent", ONE, "Page", "Page")
+        return response
+
+    server = ScriptedLocalMode(add_in_refill)
+    other = client_with_pages(server.local)
+    other.batch.import_objects([child(TWO, DELETED), ROOT], "Page", uuid="id")
+
+    with pytest.raises(MigrationError, match="other programs wrote to it while it was filled"):
+        weaviate.Client(":memory:", transport=server).schema.apply(RETYPED)
+
+    assert parents_of_child(other) == [ONE, TWO, DELETED]

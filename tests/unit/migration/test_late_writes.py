@@ -8,7 +8,19 @@ from contextlib import suppress
 import pytest
 
 from tests.support.definitions import ONE, TWO
-from tests.support.migrations import AFTER_REFILL, CONVERTED, FORBIDDEN, OLD, WANTED, Crash, Scene, Worker, classes, each_way, kill_at
+from tests.support.migrations import (
+    AFTER_REFILL,
+    CONVERTED,
+    FORBIDDEN,
+    OLD,
+    WANTED,
+    Crash,
+    Scene,
+    Worker,
+    classes,
+    each_way,
+    kill_at,
+)
 from tests.support.stand_ins import answer
 from weaviate import Retry, Tenant
 from weaviate.connect.transport import Deadline
