@@ -6,6 +6,7 @@ All calls start in the first second after a follower or the leader was killed or
 it. Each is made twice at once: by a default client, and with `repairs=False` and no progress bar. The first may take
 twice the time of the second, plus a second. Every job must finish. Reads of one replica must not wait at all.
 Deletions need the leader with `repairs=False`, so their second call is a bare message, as weaviate-client 4 sends it.
+An exact delete compares the replicas, for which the server itself waits 30 seconds for a frozen node.
 
 `failed_calls` is the last part of `ledger_on_cluster`. It checks the results at QUORUM, after the cluster has noticed
 the loss. Its calls are those that weaviate-client 4 can make then, by its names. Each has a class of its own, so that
@@ -36,6 +37,9 @@ LEVEL = {"consistency_level": "QUORUM"}
 CURRENT, DOWN, STALE = range(3)
 SLOW = 20
 """A call that takes more seconds has waited for the node."""
+
+REPLICA_WAIT = 30
+"""The seconds for which the server waits for a frozen replica, in the dry run of a delete or for the nodes' status."""
 
 SOURCE = str(UUID(int=1))
 NUMBERS = range(1, 7)
@@ -363,12 +367,13 @@ def _reset_objects(cluster):
             client.batch.delete_objects(name, up_to(7) | {"operator": "Equal"})
 
 
-def _slow_or_failed(call, default, plain):
+def _slow_or_failed(call, default, plain, *, is_frozen):
     """Return what is wrong with the timings of a call, or "". Most single calls may fail if they need the node."""
     if default.error and (call not in CALLS or call in {*COUNTS, *DELETIONS}):
         return repr(default.error)
     if call in {*COUNTS, *DELETIONS}:  # a count first waits for all replicas, and an exact delete compares them
-        return "waits for the lost node" if default.seconds > plain.seconds + SLOW else ""
+        server_wait = REPLICA_WAIT if is_frozen and call == "exact delete" else 0
+        return "waits for the lost node" if default.seconds > plain.seconds + server_wait + SLOW else ""
     if default.seconds > 2 * plain.seconds + 1:
         return "much slower than with repairs=False"
     return "waits for the lost node" if call in READS and default.seconds > SLOW else ""
@@ -380,9 +385,10 @@ def check_scenario(cluster, scenario):
     _reset_objects(cluster)
     leader = _leader(cluster)
     asked, follower = (node for node in NODES if node != leader)
-    fault = _lost(cluster, leader if "leader" in scenario else follower, is_frozen="frozen" in scenario)
+    is_frozen = "frozen" in scenario
+    fault = _lost(cluster, leader if "leader" in scenario else follower, is_frozen=is_frozen)
     timings = _time_calls(cluster.urls[asked], fault)
-    problems = {call: _slow_or_failed(call, *pair) for call, pair in timings.items()}
+    problems = {call: _slow_or_failed(call, *pair, is_frozen=is_frozen) for call, pair in timings.items()}
     for call, (default, plain) in timings.items():
         print(f"  {call:30} {default} {plain} {problems[call]}", flush=True)
     return sum(map(bool, problems.values()))
