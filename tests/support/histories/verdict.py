@@ -180,8 +180,9 @@ def _late_writes(history, place, landings):
         if owner is None or culprit is None:
             continue
         call = owner.write.call
-        is_doubled = name in TARGETS and real.values.get(name, 0) > 1
-        is_undone = culprit.is_late and culprit.write.call is call
+        is_doubled = owner.write.kind == "link" and real.values.get(name, 0) > 1
+        earlier_writes = call.writes[: call.writes.index(owner.write)]
+        is_undone = culprit.is_late and culprit.write in earlier_writes
         if not (is_doubled or is_undone) or owner.write in call.failed:
             continue
         if call.kind == "update" or call.client == "hasty" or history.total_timeout:
