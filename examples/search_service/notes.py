@@ -32,6 +32,7 @@ class _NoteProperties(wv.Properties):
     """The key of the note in the customer's file."""
     tags: wv.strict.TextList[typing.Literal["Note.tags"], _NoteProperties] = wv.strict.TextList("tags")
     title: wv.strict.Words[typing.Literal["Note.title"], _NoteProperties] = wv.strict.Words("title")
+    written_at: wv.strict.Date[typing.Literal["Note.written_at"], _NoteProperties] = wv.strict.Date("writtenAt")
 
 
 class Note(_NoteProperties, wv.strict.Model[wv.strict.Selected, wv.strict.Search]):
@@ -49,7 +50,8 @@ class Note(_NoteProperties, wv.strict.Model[wv.strict.Selected, wv.strict.Search
         "properties": {
             "digest": {"description": "A hash of the note's row in that file.", "indexSearchable": false},
             "source": {"description": "The key of the note in the customer's file."},
-            "tags": {"tokenization": "field"}
+            "tags": {"tokenization": "field"},
+            "writtenAt": {"indexRangeFilters": true}
         },
         "vectorConfig": {
             "meaning": {
@@ -111,7 +113,7 @@ if typing.TYPE_CHECKING:
     AsyncTypedClient = wv.strict.AsyncTypedClient
     TenantClient = wv.strict.TenantClient
     TypedClient = wv.strict.TypedClient
-    NoteProperty: typing.TypeAlias = typing.Literal["body", "digest", "source", "tags", "title"]
+    NoteProperty: typing.TypeAlias = typing.Literal["body", "digest", "source", "tags", "title", "writtenAt"]
     NoteSort: typing.TypeAlias = dict[str, typing.Any]
     NoteWhere: typing.TypeAlias = dict[str, typing.Any]
 else:

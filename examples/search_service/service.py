@@ -11,14 +11,15 @@ It runs in memory, with stand-ins for the models. Set WEAVIATE_URL for a server 
 import os
 from collections.abc import AsyncGenerator
 from contextlib import asynccontextmanager
+from datetime import date
 from typing import Annotated
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, FastAPI, HTTPException, Path, Query, Request
 from fastapi.responses import JSONResponse
-from pydantic import BaseModel, Field
+from pydantic import AwareDatetime, BaseModel, Field
 
-from weaviate.classes import Condition, pick, require
+from weaviate.classes import Condition, all_of, pick, require
 from weaviate.exceptions import TenantNotFoundError
 from weaviate.local import HashingVectorizer, echo_generator
 
@@ -38,6 +39,7 @@ class Draft(BaseModel):
     title: str
     body: str
     tags: list[str] = []
+    written_at: AwareDatetime | None = None
 
 
 class Hit(BaseModel):
@@ -60,12 +62,15 @@ class Search(BaseModel):
 
     words: str
     tag: str | None = None
+    since: date | None = None
     max_distance: float | None = Field(None, gt=0, le=2)
 
     @property
     def where(self) -> Condition[Note] | None:
-        """The filter of the search."""
-        return Note.tags.contains_any([self.tag]) if self.tag else None
+        """The filter of the search. The date has `indexRangeFilters`, so a wide range is cheap."""
+        is_tagged = Note.tags.contains_any([self.tag]) if self.tag else None
+        is_recent = Note.written_at >= self.since if self.since else None
+        return all_of([is_tagged, is_recent])
 
 
 class PagedSearch(Search):
@@ -145,7 +150,10 @@ async def search(client: Client, wanted: Annotated[PagedSearch, Query()]) -> lis
 
 @router.get("/facets")
 async def facets(client: Client, wanted: Annotated[Search, Query()]) -> Facets:
-    """Count the hits of the same search. The counts are the same for every page, so ask once."""
+    """Count the hits of the same search. The counts are the same for every page, so ask once.
+
+    The total is never higher than `DEPTH`. If it equals `DEPTH`, display it as "1,000 or more".
+    """
     query = client.query.aggregate(Note).with_where(wanted.where)
     query = query.with_hybrid(
         wanted.words, properties=PROPERTIES, target="meaning", max_vector_distance=wanted.max_distance, depth=DEPTH

@@ -38,7 +38,10 @@ class Changes(NamedTuple):
 
 
 def refuse_extra_cells(path: Path) -> None:
-    """Raise ValueError for a row with more cells than the header. An import accepts it if these cells are empty."""
+    """Raise ValueError for a row with more cells than the header. An import accepts it if these cells are empty.
+
+    In `a.pdf,Tides,The moon, the sun,` the extra cell is empty, but a comma has moved half of the body into the tags.
+    """
     data = path.read_bytes()
     is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
     text = data.decode("utf-16" if is_utf16 else "utf-8-sig", errors="replace")
@@ -51,7 +54,10 @@ def refuse_extra_cells(path: Path) -> None:
 
 
 def read_rows(path: Path) -> list[dict[str, str]]:
-    """Return the rows of a file. An import into memory finds its separator and header, as any import does."""
+    """Return the rows of a file. An import into memory finds its separator and header, as any import does.
+
+    If a file is ambiguous or is not UTF-8, the error names the option to add to the import, such as `encoding=`.
+    """
     properties = [{"name": column, "dataType": ["text"], "indexSearchable": False} for column in COLUMNS]
     with weaviate.Client(":memory:") as memory:
         memory.schema.create_class({"class": "Row", "vectorizer": "none", "properties": properties})

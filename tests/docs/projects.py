@@ -2,11 +2,13 @@
 
 A block whose first line names a file, as `# main.py` does, is saved. `# main.py, continued` adds to the file. A block
 that names a file in examples/ is a quotation, and must be in that file. The commands of ```console blocks run in a
-shell, and must print what the page shows. ```sh blocks don't run, because they install packages or start servers.
+shell, and must print what the page shows. `CLONE` stands for this repository. ```sh blocks don't run, because they
+install packages or start servers.
 """
 
 import os
 import re
+import shlex
 import subprocess
 import sys
 from pathlib import Path
@@ -65,7 +67,7 @@ def run(command, folder, url=ADDRESS, **variables):
     inherited = {name: value for name, value in os.environ.items() if not re.match("PYTEST_|.*WEAVIATE_URL", name)}
     path = os.pathsep.join([str(Path(sys.executable).parent), os.environ["PATH"]])
     environ = inherited | {"PATH": path, "COLUMNS": "80", "NO_COLOR": "1", **variables}
-    line = command.line.replace(ADDRESS, url)
+    line = command.line.replace(ADDRESS, url).replace("CLONE", shlex.quote(str(ROOT)))
 
     done = subprocess.run(
         line, shell=True, cwd=folder, env=environ, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
@@ -73,6 +75,15 @@ def run(command, folder, url=ADDRESS, **variables):
 
     assert without_times(done.stdout.splitlines()) == without_times(command.output), f"$ {line}\n{done.stdout}"
     assert bool(done.returncode) == any(": error: " in shown for shown in command.output), line
+
+
+def save_files(page, folder):
+    """Save the files that a page shows, and those that it copies from the clone."""
+    for step in steps(page):
+        if isinstance(step, File):
+            save(step, folder)
+        elif step.line.startswith("cp CLONE/"):
+            run(step, folder)
 
 
 def without_times(lines):

@@ -11,6 +11,7 @@ import importlib
 import logging
 import os
 import re
+import shutil
 import sys
 
 import pytest
@@ -129,6 +130,15 @@ def test_every_script_and_file_that_a_page_names_is_there(page):
     assert [name for name in named if not (ROOT / name).exists()] == []
 
 
+@pytest.mark.parametrize("page", PAGES, ids=lambda path: path.name)
+def test_the_commands_of_a_page_keep_their_servers_on_loopback(page):
+    commands = "\n".join(line for _, code in blocks(page, ("sh", "console")) for line in code)
+
+    addresses = re.findall(r"(?:--host|--publish|-p(?= [\d.:]+:\d))[ =](\S+)", commands)
+
+    assert [address for address in addresses if not address.startswith("127.0.0.1")] == []
+
+
 def test_each_clause_of_the_query_builders_has_an_example_that_runs():
     code = "\n".join(line for page in PAGES for _, lines in blocks(page) for line in lines)
     clauses = {name for builder in (GetBuilder, AggregateBuilder) for name in dir(builder) if name.startswith("with_")}
@@ -152,7 +162,7 @@ def test_blocks_and_their_output_are_found(tmp_path):
 @pytest.mark.tools
 def test_the_tests_of_the_guide_to_testing_pass(tmp_path):
     named = [code for _, code in blocks(ROOT / "docs" / "guides" / "testing.md", ("python no-run",))]
-    named += [code for _, code in blocks(ROOT / "docs" / "guides" / "async.md") if code[0] == "# service.py"]
+    shutil.copytree(ROOT / "examples" / "manual" / "web_service", tmp_path, dirs_exist_ok=True)
     write_library(tmp_path)
     for code in named:
         (tmp_path / code[0].removeprefix("# ")).write_text("\n".join(code))

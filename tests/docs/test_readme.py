@@ -76,3 +76,11 @@ def test_each_link_to_a_file_leads_to_one():
 
     assert "generated/weaviate_graphql/types.py" in targets
     assert [target for target in targets if not (ROOT / target).exists()] == []
+
+
+def test_the_navigation_of_the_site_begins_with_the_pages_to_start_with():
+    listed = re.findall(r"(?m)^\d+\. \[.*?\]\(docs/(.*?)\.md", README.read_text("utf-8"))
+    (_, first_group), *_ = blocks(ROOT / "docs" / "index.md", ("{toctree}",))
+
+    assert listed[0] == "tutorial"
+    assert [line for line in first_group if line and not line.startswith(":")] == listed

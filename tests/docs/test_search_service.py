@@ -6,7 +6,7 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 FOLDER = Path(__file__).parents[2] / "examples" / "search_service"
-TIDES = {"title": "Tides", "body": "The moon pulls the sea", "tags": ["sea"]}
+TIDES = {"title": "Tides", "body": "The moon pulls the sea", "tags": ["sea"], "written_at": "2024-03-31T09:00:00Z"}
 
 
 @pytest.fixture
@@ -34,6 +34,26 @@ def test_a_customer_finds_only_own_notes(browser):
     assert note == TIDES
     assert browser.get(f"/ben/notes/{uuid}").status_code == 404
     assert browser.get("/carl/search", params={"words": "moon"}).status_code == 404
+
+
+def test_hits_and_facets_begin_with_the_given_day(browser):
+    browser.post("/anna/notes", json=TIDES)
+    browser.post("/anna/notes", json={"title": "Eels", "body": "At new moon", "written_at": "2024-03-30T23:00:00Z"})
+    search = {"words": "moon", "since": "2024-03-31"}
+
+    assert [hit["title"] for hit in browser.get("/anna/search", params=search).json()] == ["Tides"]
+    assert browser.get("/anna/facets", params=search).json() == {"total": 1, "tags": {"sea": 1}}
+
+
+def test_its_program_prints_two_pages_and_the_facets(monkeypatch, capsys):
+    pytest.importorskip("fastapi")
+    from examples.search_service.__main__ import main
+
+    monkeypatch.delenv("WEAVIATE_URL", raising=False)
+
+    main()
+
+    assert capsys.readouterr().out.splitlines() == ["1 ['Tides']", "2 ['Eels']", "{'total': 2, 'tags': {'sea': 2}}"]
 
 
 def test_the_model_reads_the_notes(browser):

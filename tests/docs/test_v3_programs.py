@@ -1,6 +1,7 @@
 """v3 programs run unchanged, and mypy and pyright with their default settings accept them and all documented examples."""
 
 import json
+import shutil
 import sys
 
 import pytest
@@ -56,8 +57,7 @@ def folder(tmp_path_factory):
     for page in PAGES:
         for line, code in programs_of(page):
             (folder / f"{page.stem.lower()}_line_{line}.py").write_text(code + MYPY_DEFAULTS)
-    [service] = (code for _, code in blocks(ROOT / "docs" / "guides" / "async.md") if code[0] == "# service.py")
-    (folder / "service.py").write_text("\n".join(service))  # the guide to testing imports it
+    shutil.copytree(ROOT / "examples" / "manual" / "web_service", folder, dirs_exist_ok=True)
     return folder
 
 

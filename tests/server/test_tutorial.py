@@ -30,18 +30,13 @@ def start(server, version, settings):
     ).url
 
 
-def save_files(page, folder):
-    for file in projects.files(page):
-        projects.save(file, folder)
-
-
 def generate(folder):
     run_python("-m", "weaviate_codegen.cli", cwd=folder, check=True)
 
 
 @pytest.mark.parametrize(("version", "settings"), SERVERS)
 def test_the_program_of_the_tutorial_prints_what_it_shows(server, version, settings, tmp_path):
-    save_files(projects.TUTORIAL, tmp_path)
+    projects.save_files(projects.TUTORIAL, tmp_path)
     generate(tmp_path)
 
     projects.run(projects.command_for_a_server(projects.TUTORIAL), tmp_path, start(server, version, settings))
@@ -49,7 +44,7 @@ def test_the_program_of_the_tutorial_prints_what_it_shows(server, version, setti
 
 @pytest.mark.parametrize(("version", "settings"), SERVERS)
 def test_the_tests_of_the_recipe_pass(server, version, settings, tmp_path):
-    save_files(DOCUMENTS, tmp_path)
+    projects.save_files(DOCUMENTS, tmp_path)
     schema, module = tmp_path / "schema.py", '"generative-openai": {}'
     assert module in schema.read_text()
     url, calls = start(server, version, settings), []
@@ -66,7 +61,7 @@ def test_the_tests_of_the_recipe_pass(server, version, settings, tmp_path):
 @pytest.mark.parametrize(("version", "settings"), SERVERS)
 def test_the_tests_of_the_search_tool_pass(server, version, settings, tmp_path):
     page = projects.RECIPES / "search-tool.md"
-    save_files(page, tmp_path)
+    projects.save_files(page, tmp_path)
     generate(tmp_path)
 
     projects.run(projects.command_for_a_server(page), tmp_path, start(server, version, settings))
