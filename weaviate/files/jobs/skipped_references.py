@@ -62,9 +62,9 @@ class SkippedReferences:
             return
         destination, uuid = next(iter(self._unfinished))
         self._planner.warn(
-            f"Skipped objects of {destination.class_name} lack references that their rows have, such as {uuid}. An "
-            "earlier import may have ended before it added them. To add them, run the import again without skipping, "
-            "which replaces the stored objects."
+            f"Skipped objects of {destination.class_name} lack references that their rows have, such as {uuid}. "
+            "Their targets may be missing, or a program may have removed them. If an earlier import ended before it "
+            "added them, run the import again without skipping, which replaces the stored objects."
         )
 
     def _skipped_rows(
@@ -91,11 +91,11 @@ class SkippedReferences:
         look_up = self._planner.look_up
         names = sorted({name for targets in rows.values() for name in targets})
         shown = yield from look_up.living_targets(destination, list(rows), names)
-        doubtful = [uuid for uuid, wanted in rows.items() if _may_be_unfinished(uuid, shown.get(uuid, {}), wanted)]
+        doubtful = [uuid for uuid in rows if _looks_unfinished_in_query(uuid, shown.get(uuid, {}), rows[uuid])]
         last = doubtful[-_MOST_READS:]
         objects = yield from concurrently([look_up.read(destination, uuid) for uuid in last], _MOST_READS)
         for uuid, stored in zip(last, objects, strict=True):
-            if stored is not None and _is_unfinished(stored, rows[uuid]):
+            if stored is not None and _is_stored_unfinished(stored, rows[uuid]):
                 self._unfinished[destination, uuid] = None
 
 
@@ -106,7 +106,7 @@ def _targets(properties: JsonObject, names: Iterable[str]) -> _Targets:
     return targets
 
 
-def _may_be_unfinished(uuid: str, shown: _Targets, wanted: _Targets) -> bool:
+def _looks_unfinished_in_query(uuid: str, shown: _Targets, wanted: _Targets) -> bool:
     """Return True if a query shows no target for a property, or the object itself in the place of its targets."""
     for name, targets in wanted.items():
         found = shown.get(name, [])
@@ -115,7 +115,7 @@ def _may_be_unfinished(uuid: str, shown: _Targets, wanted: _Targets) -> bool:
     return False
 
 
-def _is_unfinished(stored: JsonObject, wanted: _Targets) -> bool:
+def _is_stored_unfinished(stored: JsonObject, wanted: _Targets) -> bool:
     """Return True if a property has no references, or the stand-ins of an import. Other targets are somebody's edit."""
     class_name = stored["class"]
     found = _targets(section(stored, "properties"), wanted)
