@@ -11,6 +11,7 @@ from tests.support.messages import found, row
 from weaviate.connect.protobuf import encode, encoded_key, varint
 from weaviate.connect.transport import Response
 from weaviate.exceptions import ResponseCannotBeDecodedException
+from weaviate.search.replies import number_text
 from weaviate.search.translation import answer_document
 
 REPLY = encode("SearchReply", found(row({"title": {"textValue": "Tides"}, "words": {"intValue": 300}}, id="1")))
@@ -44,6 +45,43 @@ def test_unknown_fields_are_left_out_at_every_depth(unknown):
         content = encoded_key(*place) + varint(len(content)) + content
 
     assert rows_of(unknown + content, "title") == [{"title": "Tides"}]
+
+
+@pytest.mark.parametrize("length", [1, 200])
+@pytest.mark.parametrize("unknown", [b"", b"\x78\x05", b"\xfa\x3f\x03abc"])
+def test_linked_objects_have_their_values_metadata_and_references(length, unknown):
+    def result(name):
+        values = {"fields": {"name": {"textValue": name * length}}}
+        return {"nonRefProps": values, "targetCollection": "Author", "metadata": {"id": name}}
+
+    def link(name, target):
+        content = encode("RefPropertiesResult", {"propName": name})
+        content += encoded_key("RefPropertiesResult", "properties") + varint(len(target)) + target
+        return encoded_key("PropertiesResult", "refProps") + varint(len(content)) + content
+
+    teacher = unknown + encode("PropertiesResult", result("b"))
+    content = link("author", encode("PropertiesResult", result("a")) + unknown + link("teacher", teacher))
+    for place in [("SearchResult", "properties"), ("SearchReply", "results")]:
+        content = encoded_key(*place) + varint(len(content)) + content
+    fields = "name _additional { id }"
+
+    (article,) = rows_of(
+        content, f"author {{ ... on Author {{ {fields} teacher {{ ... on Author {{ {fields} }} }} }} }}"
+    )
+
+    teachers = [{"name": "b" * length, "_additional": {"id": "b"}}]
+    assert article == {"author": [{"name": "a" * length, "_additional": {"id": "a"}, "teacher": teachers}]}
+
+
+@pytest.mark.parametrize(
+    ("number", "text"),
+    [
+        *[(0.0, "0"), (3.0, "3"), (30, "30"), (-0.5, "-0.5"), (0.0001, "0.0001"), (999_999.5, "999999.5")],
+        *[(0.000099, "9.9e-05"), (1e6, "1e+06"), (-1_500_000, "-1.5e+06")],
+    ],
+)
+def test_a_number_is_formatted_as_in_graphql(number, text):
+    assert number_text(number) == text
 
 
 def test_a_value_of_an_unknown_type_is_an_error():
