@@ -177,3 +177,12 @@ def test_is_null_on_many_objects_that_its_index_lacks(client, make_class, late, 
 
     assert (results["matches"], results["successful"]) == (1200 - with_value, 1200 - with_value)
     assert sorted(each["properties"]["n"] for each in client.data_object.iterate(name)) == [*range(with_value)]
+
+
+@pytest.mark.filterwarnings("ignore:.* has a date")
+def test_newest_since_a_date_is_complete_beside_dates_that_overflow_the_index(client, make_class):
+    name = make_class(prop("n", "int"), prop("at", "date"))
+    write(client, name, [{"n": n, "at": day(n) if n < 15 else "9999-12-31T00:00:00Z"} for n in range(45)])
+    query = client.query.get(name, ["n", "at"]).with_where(where("at", "GreaterThanEqual", day(0)))
+
+    assert numbers(query.with_sort({"path": ["at"], "order": "desc"}).with_limit(20)) == [*range(14, -1, -1)]

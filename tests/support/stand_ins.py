@@ -9,7 +9,8 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from email.utils import formatdate
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -107,6 +108,20 @@ class ScriptedLocalMode:
 
     def close(self) -> None:
         """Stay open, because several clients may use it."""
+
+
+class DisguisedLocalMode(ScriptedLocalMode):
+    """Local mode that a client takes for a real server, and not for a mock. It does not merge shards by uuid."""
+
+    only_forwards = True
+
+    def script(self, request: Request, send: Callable[[Request], Response]) -> Response:
+        response = send(request)
+        headers = {"content-type": response.headers.get("content-type", ""), "date": formatdate(usegmt=True)}
+        return replace(response, headers=headers)
+
+    def client(self, **settings: Any) -> weaviate.Client:
+        return weaviate.Client(URL, transport=self, additional_config=weaviate.Config(**settings))
 
 
 class AsyncTransport:

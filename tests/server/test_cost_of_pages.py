@@ -1,0 +1,120 @@
+"""The number of requests for everyday pages, in a client that is in use. Each further request is a round trip."""
+
+import logging
+import re
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+import weaviate
+from tests.support import local_mode
+from tests.support.definitions import typed
+from tests.support.stand_ins import DisguisedLocalMode
+from weaviate import classes as wv
+from weaviate.util import generate_uuid5
+
+START = datetime(2024, 1, 1, tzinfo=UTC)
+VECTOR = [1, 0.5]
+
+
+class Item(wv.Model):
+    __collection__ = "PagedItem"
+
+    additional = wv.Additional()
+    title = wv.Text("title")
+    category = wv.Text("category")
+    price = wv.Number("price", required=True)
+    stock = wv.Int("stock")
+    rating = wv.Number("rating")
+    released = wv.Date("released")
+
+
+CHAIRS = Item.category == "chairs"
+CHEAP = Item.price <= 80
+NEWEST_FIRST = Item.released.desc()
+
+PLACES = ONE_SHARD, TENANT, THREE_SHARDS = "one shard", "tenant", "three shards"
+PAGES = {
+    "Equal": (1, 1, 1, lambda page: page.with_where(CHAIRS)),
+    "words": (1, 1, 1, lambda page: page.with_where(Item.title.has_words("red"))),
+    "price range": (3, 2, 2, lambda page: page.with_where(CHEAP)),
+    "in stock": (2, 2, 2, lambda page: page.with_where(Item.stock > 0)),
+    "newest": (2, 1, 2, lambda page: page.with_sort(NEWEST_FIRST)),
+    "Equal, newest": (2, 1, 2, lambda page: page.with_where(CHAIRS).with_sort(NEWEST_FIRST)),
+    "required, ascending": (2, 1, 2, lambda page: page.with_sort(Item.price.asc())),
+    "optional, descending": (2, 1, 2, lambda page: page.with_sort(Item.rating.desc())),
+    "optional, ascending": (2, 1, 1, lambda page: page.with_sort(Item.rating.asc())),
+    "price range, cheapest": (2, 1, 1, lambda page: page.with_where(CHEAP).with_sort(Item.price.asc())),
+    "price range, newest": (2, 1, 2, lambda page: page.with_where(CHEAP).with_sort(NEWEST_FIRST)),
+    "since a date, newest": (3, 2, 3, lambda page: page.with_where(Item.released >= START).with_sort(NEWEST_FIRST)),
+    "bm25": (1, 1, 1, lambda page: page.with_where(CHAIRS).with_bm25("red")),
+    "hybrid": (1, 1, 1, lambda page: page.with_where(CHAIRS).with_hybrid("red", vector=VECTOR)),
+    "vector": (1, 1, 1, lambda page: page.with_where(CHEAP).with_near_vector(VECTOR)),
+    "groups": (1, 1, 1, lambda page: page.with_near_vector(VECTOR).with_group_by([Item.category], 2, 3)),
+}
+"""The requests of each page in the order of `PLACES`, and a function that adds its clauses."""
+
+
+def item(n):
+    return {
+        "id": generate_uuid5(n),
+        "vector": [1, n / 1000],
+        "title": ("red lamp", "blue lamp", "red chair")[n % 3],
+        "category": ("chairs", "tables")[n % 2],
+        "price": n * 7919 % 10007 / 100,
+        "stock": n % 8,
+        "rating": n % 41 / 10 if n % 10 else None,
+        "released": START + timedelta(hours=n),
+    }
+
+
+def fill(client, place):
+    """Create the class, with enough objects that the workarounds treat it as a large one."""
+    settings = {
+        ONE_SHARD: {"shardingConfig": {"desiredCount": 1}},
+        TENANT: {"multiTenancyConfig": {"enabled": True}},
+        THREE_SHARDS: {"shardingConfig": {"desiredCount": 3}},
+    }
+    properties = typed(title="text", category="text", price="number", stock="int", rating="number", released="date")
+    definition = {"class": "PagedItem", "vectorIndexType": "flat", "properties": properties, **settings[place]}
+    client.schema.delete_class("PagedItem")
+    client.schema.create_class(definition)
+    tenant = "shop" if place == TENANT else None
+    if tenant:
+        client.schema.add_class_tenants("PagedItem", [weaviate.Tenant(tenant)])
+    items = map(item, range(2100 if place == THREE_SHARDS else 600))
+    client.batch.import_objects(items, "PagedItem", uuid="id", vector="vector", tenant=tenant)
+
+
+def requests_of_pages(client, place, caplog):
+    """Return the number of requests that each page takes when the client reads it for the second time."""
+    fill(client, place)
+    caplog.set_level(logging.DEBUG, "weaviate")
+    requests = {}
+    for _ in range(2):
+        for name, (*_, with_clauses) in PAGES.items():
+            page = with_clauses(client.query.get(Item).with_limit(20).with_offset(0))
+            caplog.clear()
+            assert (page.with_tenant("shop") if place == TENANT else page).do()
+            requests[name] = sum(bool(re.search(r" ms attempt \d+$", line)) for line in caplog.messages)
+    return requests
+
+
+def expected(place):
+    return {name: row[PLACES.index(place)] for name, row in PAGES.items()}
+
+
+@pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
+@pytest.mark.parametrize("place", PLACES)
+def test_the_requests_of_everyday_pages(place, caplog):
+    assert requests_of_pages(DisguisedLocalMode().client(), place, caplog) == expected(place)
+
+
+@pytest.mark.since("1.39")
+@pytest.mark.not_for(*local_mode.BACK_ENDS, reason="it needs few of the workarounds")
+@pytest.mark.parametrize("place", PLACES)
+def test_a_real_server_takes_the_same_requests(client, place, caplog):
+    try:
+        assert requests_of_pages(client, place, caplog) == expected(place)
+    finally:
+        client.schema.delete_class("PagedItem")
