@@ -16,6 +16,7 @@ Where the client's time goes, for whoever wants to reduce it:
 
 from __future__ import annotations
 
+import json
 import random
 import re
 import subprocess
@@ -28,11 +29,11 @@ from datetime import UTC, datetime, timedelta
 from functools import partial
 from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, Self
+from typing import TYPE_CHECKING, Any, Self
 
 import weaviate
 from benchmarks.harness import ROOT, clean_environ, environment, installed, print_table
-from benchmarks.server_client import DIMENSIONS, NEW_CLIENT, NOTES, REPORTS, reports
+from benchmarks.server_client import ANSWERS, DIMENSIONS, NEW_CLIENT, NOTES, REPORTS, reports
 from tests.support import servers
 from tests.support.relay import AUTHORITY, Relay
 from weaviate.embedded import EmbeddedDB
@@ -73,6 +74,7 @@ class Table:
     """Works for several clients. Ratios are to the last client. With a `round_trip` in milliseconds, they use TLS.
 
     With `has_products`, the server also has two large classes to sort. With `has_reports`, it has one with long texts.
+    With `sorts`, it flushes its memtables after two seconds, because a sort is slower until then.
     """
 
     title: str
@@ -82,6 +84,7 @@ class Table:
     round_trip: int = 0
     has_products: bool = False
     has_reports: bool = False
+    sorts: bool = False
 
 
 TABLES = (
@@ -111,6 +114,7 @@ TABLES = (
             Work("10 rows, newest first", 15, 10),
         ),
         has_products=True,
+        sorts=True,
     ),
     Table(
         "with GraphQL",
@@ -152,7 +156,7 @@ def measure_table(table: Table) -> tuple[str, list[list[str]]]:
 def server(release: str, table: Table) -> Generator[tuple[weaviate.Client, list[str]]]:
     """Start a server with objects. Yield a client of it, and the URL and the port for gRPC at the table's distance."""
     settings = {"DISABLE_GRAPHQL": "false" if table.has_graphql else "true"}
-    if table.has_products:
+    if table.sorts:
         settings["PERSISTENCE_MEMTABLES_FLUSH_DIRTY_AFTER_SECONDS"] = "2"
     (grpc_port,) = free_ports(1)
     with tempfile.TemporaryDirectory() as folder, ExitStack() as running:
@@ -166,12 +170,19 @@ def server(release: str, table: Table) -> Generator[tuple[weaviate.Client, list[
         if table.has_reports:
             client.schema.create_class({"class": "Report", **WITHOUT_SLOW_INDEXES})
             fill_reports(client)
-        url = database.url
-        if table.round_trip:
-            relay = partial(Relay, round_trip=table.round_trip / 1000, tls=True, keeps_idle=True)
-            url = running.enter_context(relay(url)).url
-            grpc_port = running.enter_context(relay(grpc_port, protocol="h2")).port
-        yield client, [url, str(grpc_port)]
+        yield client, running.enter_context(at_distance([database.url, str(grpc_port)], table.round_trip))
+
+
+@contextmanager
+def at_distance(address: Sequence[str], round_trip: int) -> Generator[list[str]]:
+    """Yield a server's URL and port for gRPC, behind relays with TLS if the round trip in milliseconds is not 0."""
+    url, grpc_port = address
+    if not round_trip:
+        yield [url, grpc_port]
+        return
+    relay = partial(Relay, round_trip=round_trip / 1000, tls=True, keeps_idle=True)
+    with relay(url) as http, relay(int(grpc_port), protocol="h2") as grpc:
+        yield [http.url, str(grpc.port)]
 
 
 def fill(client: weaviate.Client) -> None:
@@ -240,11 +251,19 @@ class Worker:
 
     def run(self, work: Work) -> list[float]:
         """Run a round of a work, and return the wall and CPU time of one run in milliseconds."""
+        return [float(number) for number in self._ask(str(work.runs), work).split()]
+
+    def answers(self, work: Work) -> list[Any]:
+        """Return the rows of all pages of a work that reads pages of offers."""
+        rows: list[Any] = json.loads(self._ask(ANSWERS, work))
+        return rows
+
+    def _ask(self, command: str, work: Work) -> str:
         assert self._process.stdin is not None
         assert self._process.stdout is not None
-        print(work.runs, work.name, file=self._process.stdin, flush=True)
-        line = self._process.stdout.readline() or sys.exit(f"{work.name} failed")
-        return [float(number) for number in line.split()]
+        print(command, work.name, file=self._process.stdin, flush=True)
+        line: str = self._process.stdout.readline() or sys.exit(f"{work.name} failed")
+        return line
 
     def __enter__(self) -> Self:
         return self

@@ -1,8 +1,7 @@
 """Recorded runs: `scripts/bench --record` writes the tables of a benchmark to a JSON file, `--plot` draws them.
 
 A file has the date, the machine and the versions of the run. Only tables with a row for each client are drawn. `--plot`
-also writes the figures of the server, hybrid and distant benchmarks into `docs/performance.md`, and the costs of
-workarounds into `docs/reference/server-faults.md`.
+also writes the figures into the tables of `docs/performance.md` and `benchmarks/README.md`.
 """
 
 from __future__ import annotations
@@ -110,6 +109,23 @@ def with_costs(page: str, run: dict[str, Any]) -> str:
     return re.sub(r"(<!-- recorded: costs -->\n\n.*\n.*\n)(?:\|.*\n)*", lambda match: match[1] + rows, page)
 
 
+def with_pages(page: str, run: dict[str, Any]) -> str:
+    """Return a page with our ratios for pages at each distance, in the table after `<!-- ratios: pages -->`.
+
+    The last column says whether version 4 answered correctly.
+    """
+    cells: dict[str, list[str]] = {}
+    their_answers: dict[str, str] = {}
+    for table in run["tables"]:
+        for work, client, _, wall, _, cpu, answer in table["rows"]:
+            if client == "ours":
+                cells.setdefault(work, []).append(f"{wall} / {cpu}")
+            elif their_answers.get(work, "right") == "right":
+                their_answers[work] = answer
+    rows = "".join(f"| {work} | {' | '.join(ratios)} | {their_answers[work]} |\n" for work, ratios in cells.items())
+    return re.sub(r"(<!-- ratios: pages -->\n\n.*\n.*\n)(?:\|.*\n)*", lambda match: match[1] + rows, page)
+
+
 def with_times(page: str, run: dict[str, Any], name: str) -> str:
     """Return a page with the times of a benchmark, in the table after `<!-- times: NAME -->`."""
     cells: dict[str, list[str]] = {}
@@ -130,16 +146,17 @@ def _starred(cost: str, answer: str) -> str:
 
 
 def main() -> None:
-    """Draw all recorded runs, and write the figures of the documentation."""
-    page, server = ROOT / "docs" / "performance.md", ROOT / "benchmarks" / "results" / "server.json"
-    page.write_text(with_figures(page.read_text("utf-8"), json.loads(server.read_text())), "utf-8")
-    for name in ("hybrid", "distant"):
-        run = json.loads((ROOT / "benchmarks" / "results" / f"{name}.json").read_text())
-        page.write_text(with_times(page.read_text("utf-8"), run, name), "utf-8")
-    page, repairs = ROOT / "docs" / "reference" / "server-faults.md", ROOT / "benchmarks" / "results" / "repairs.json"
-    page.write_text(with_costs(page.read_text("utf-8"), json.loads(repairs.read_text())), "utf-8")
-    for path in sorted(ROOT.glob("benchmarks/results/*.json")):
-        draw(json.loads(path.read_text()), ROOT / "docs" / "images" / f"benchmark-{path.stem}.svg")
+    """Write the figures of the recorded runs into the documentation, and draw its pictures."""
+    runs = {path.stem: json.loads(path.read_text()) for path in sorted(ROOT.glob("benchmarks/results/*.json"))}
+    for path in (ROOT / "docs" / "performance.md", ROOT / "benchmarks" / "README.md"):
+        page = with_costs(path.read_text("utf-8"), runs["repairs"])
+        page = with_figures(page, runs["server"])
+        page = with_pages(page, runs["pages"])
+        for name in ("hybrid", "distant"):
+            page = with_times(page, runs[name], name)
+        path.write_text(page, "utf-8")
+    for name in ("server", "distant"):
+        draw(runs[name], ROOT / "docs" / "images" / f"benchmark-{name}.svg")
 
 
 if __name__ == "__main__":

@@ -5,16 +5,19 @@
 CLIENT is "v3" or "v4" for weaviate-client, and any other name for ours; "messages" and "graphql" must use that API.
 Packages are also imported from the folders. Reads lines like "20 10 rows" from the standard input, runs that work 20
 times, and prints the wall and CPU time of one run in milliseconds. Vectors, filters and offsets change with each query.
+With "answers" in place of the number, it prints the rows of all pages of that work as JSON.
 """
 
 from __future__ import annotations
 
 import asyncio
+import json
 import random
 import sys
 import time
 import warnings
 from contextlib import ExitStack
+from dataclasses import dataclass, field
 from functools import cache, partial
 from importlib import import_module
 from itertools import cycle
@@ -22,7 +25,7 @@ from string import ascii_lowercase
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable, Iterable, Sequence
+    from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 
 DIMENSIONS, BATCH_SIZE, NOTES = 768, 1000, 5000
 FIELDS = ["title", "number"]
@@ -32,6 +35,31 @@ TICKET_DIMENSIONS = 128
 TICKET_FIELDS = ["title", "body"]
 REPORTS, DRAFTS = 1200, 60
 NEW_CLIENT = "from a new client to its first result"
+ANSWERS = "answers"
+PAGES = 10
+OFFER_FIELDS = ["number", "title", "category", "price"]
+CATEGORY, HIGHEST_PRICE = "chairs", 50.0
+
+
+@dataclass
+class Pages:
+    """A work that reads the next of the first `PAGES` pages of a query in each run.
+
+    `read` takes an offset and a limit. `summary` returns the number of an offer, followed by those of its sellers.
+    """
+
+    read: Callable[[int, int], Sequence[Any]]
+    summary: Callable[[Any], list[int]]
+    size: int = PAGE_SIZE
+    _numbers: Iterator[int] = field(default_factory=lambda: cycle(range(PAGES)))
+
+    def __call__(self) -> object:
+        """Read the next page."""
+        return self.read(next(self._numbers) * self.size, self.size)
+
+    def answers(self) -> list[list[int]]:
+        """Return the summaries of the rows of all pages."""
+        return [self.summary(row) for page in range(PAGES) for row in self.read(page * self.size, self.size)]
 
 
 class Works:
@@ -75,6 +103,9 @@ def main() -> None:
         works = _version_4(shared, url, int(grpc_port)) if name == "v4" else _ours(shared, url, name)
         for line in sys.stdin:
             count, _, title = line.strip().partition(" ")
+            if count == ANSWERS and isinstance(pages := works[title], Pages):
+                print(json.dumps(pages.answers()), flush=True)
+                continue
             wall, cpu = time.perf_counter(), time.process_time()
             for _ in range(int(count)):
                 works[title]()
@@ -180,6 +211,36 @@ def _ours(shared: Works, url: str, name: str) -> dict[str, Callable[[], object]]
         "100 searches at once": lambda: shared.at_once(lambda: near(many).do(), 100, 100),
         "iterate over 5,000 objects": lambda: _read(client.data_object.iterate("Note"), NOTES),
         **_our_new_clients(shared, partial(weaviate.Client, url), near),
+        **_our_pages(client),
+    }
+
+
+def _our_pages(client: Any) -> dict[str, Pages]:
+    in_category = {"path": ["category"], "operator": "Equal", "valueText": CATEGORY}
+    cheap = {"path": ["price"], "operator": "LessThanEqual", "valueNumber": HIGHEST_PRICE}
+    sellers = "sellers { ... on Seller { number name _additional { id } } }"
+
+    def summary(row: Any) -> list[int]:
+        return [each["number"] for each in (row, *row.get("sellers", ()))]
+
+    def pages(name: str, *linked: str, where: object = None, sort: object = None, size: int = PAGE_SIZE) -> Pages:
+        def read(offset: int, limit: int) -> Any:
+            query = client.query.get(name, [*OFFER_FIELDS, *linked]).with_additional("id")
+            if where:
+                query = query.with_where(where)
+            if sort:
+                query = query.with_sort(sort)
+            return query.with_offset(offset).with_limit(limit).do()["data"]["Get"][name]
+
+        return Pages(read, summary, size)
+
+    return {
+        "a filtered page": pages("Offer", where=in_category),
+        "a sorted page": pages("Offer", sort={"path": ["added"], "order": "desc"}),
+        "a page of a price range": pages("Offer", where=cheap),
+        "a page of a price range, with indexRangeFilters": pages("RangeIndexed", where=cheap),
+        "20 rows with references": pages("Offer", sellers),
+        "200 rows with references": pages("Offer", sellers, size=200),
     }
 
 
@@ -272,6 +333,31 @@ def _version_4(shared: Works, url: str, grpc_port: int) -> dict[str, Callable[[]
         "100 searches at once": lambda: shared.at_once(lambda: near(many), 100, 100),
         "iterate over 5,000 objects": lambda: _read(notes.iterator(cache_size=BATCH_SIZE), NOTES),
         **_new_clients_of_version_4(shared, connect, near),
+        **_pages_of_version_4(client),
+    }
+
+
+def _pages_of_version_4(client: Any) -> dict[str, Pages]:
+    query = import_module("weaviate.classes").query
+    in_category = query.Filter.by_property("category").equal(CATEGORY)
+    cheap = query.Filter.by_property("price").less_or_equal(HIGHEST_PRICE)
+    sellers = query.QueryReference(link_on="sellers", return_properties=["number", "name"])
+
+    def summary(row: Any) -> list[int]:
+        linked: list[Any] = row.references["sellers"].objects if row.references else []
+        return [each.properties["number"] for each in (row, *linked)]
+
+    def pages(name: str, *, size: int = PAGE_SIZE, **options: Any) -> Pages:
+        fetch = partial(client.collections.use(name).query.fetch_objects, return_properties=OFFER_FIELDS, **options)
+        return Pages(lambda offset, limit: fetch(offset=offset, limit=limit).objects, summary, size)
+
+    return {
+        "a filtered page": pages("Offer", filters=in_category),
+        "a sorted page": pages("Offer", sort=query.Sort.by_property("added", ascending=False)),
+        "a page of a price range": pages("Offer", filters=cheap),
+        "a page of a price range, with indexRangeFilters": pages("RangeIndexed", filters=cheap),
+        "20 rows with references": pages("Offer", return_references=sellers),
+        "200 rows with references": pages("Offer", return_references=sellers, size=200),
     }
 
 

@@ -36,17 +36,38 @@ def test_the_plots_are_those_of_the_recorded_runs(path, tmp_path):
 
 def test_the_costs_of_workarounds_are_those_of_the_recorded_run():
     run = json.loads((recorded_runs.ROOT / "benchmarks/results/repairs.json").read_text())
-    page = (recorded_runs.ROOT / "docs/reference/server-faults.md").read_text("utf-8")
+    page = (recorded_runs.ROOT / "benchmarks/README.md").read_text("utf-8")
 
     assert recorded_runs.with_costs(page.replace("| count of IsNull |", "| outdated |"), run) == page
 
 
-def test_the_tables_are_those_of_the_recorded_run():
+@pytest.mark.parametrize("path", ["docs/performance.md", "benchmarks/README.md"])
+def test_the_tables_are_those_of_the_recorded_run(path):
     run = json.loads((recorded_runs.ROOT / "benchmarks/results/server.json").read_text())
-    page = (recorded_runs.ROOT / "docs/performance.md").read_text("utf-8")
+    page = (recorded_runs.ROOT / path).read_text("utf-8")
 
     assert recorded_runs.with_figures(page, run) == page
     assert recorded_runs.with_figures(page.replace("| count |", "| outdated |"), run) == page
+
+
+def test_the_ratios_of_pages_are_those_of_the_recorded_run():
+    run = json.loads((recorded_runs.ROOT / "benchmarks/results/pages.json").read_text())
+    page = (recorded_runs.ROOT / "docs/performance.md").read_text("utf-8")
+
+    assert recorded_runs.with_pages(page.replace("| a sorted page |", "| outdated |"), run) == page
+
+
+def test_a_wrong_answer_of_version_4_at_any_distance_is_marked():
+    def table(answer):
+        return {
+            "rows": [["page", "ours", "3", "1.50", "1", "0.50", "right"], ["page", "v4", "2", "1", "2", "1", answer]]
+        }
+
+    run = {"tables": [table("wrong: 5 of 200 rows repeat"), table("right")]}
+
+    page = recorded_runs.with_pages("<!-- ratios: pages -->\n\n| head |\n|---|\n", run)
+
+    assert page.endswith("| page | 1.50 / 0.50 | 1.50 / 0.50 | wrong: 5 of 200 rows repeat |\n")
 
 
 @pytest.mark.parametrize(
