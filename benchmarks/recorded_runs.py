@@ -98,7 +98,7 @@ def with_figures(page: str, run: dict[str, Any]) -> str:
 
 
 def with_costs(page: str, run: dict[str, Any]) -> str:
-    """Return a page with the costs of workarounds at each size, in the table after `<!-- recorded: costs -->`."""
+    """Return a page with the costs of workarounds at each size, in the table after `<!-- costs: repairs -->`."""
     cells: dict[str, list[str]] = {}
     requests: dict[str, str] = {}
     for table in run["tables"]:
@@ -106,7 +106,7 @@ def with_costs(page: str, run: dict[str, Any]) -> str:
             cells.setdefault(name, []).extend([_starred(plain, plain_answer), _starred(repaired, answer)])
             requests[name] = count
     rows = "".join(f"| {name} | {' | '.join(costs)} | {requests[name]} |\n" for name, costs in cells.items())
-    return re.sub(r"(<!-- recorded: costs -->\n\n.*\n.*\n)(?:\|.*\n)*", lambda match: match[1] + rows, page)
+    return re.sub(r"(<!-- costs: repairs -->\n\n.*\n.*\n)(?:\|.*\n)*", lambda match: match[1] + rows, page)
 
 
 def with_pages(page: str, run: dict[str, Any]) -> str:
