@@ -8,6 +8,7 @@ import weaviate
 from tests.support.definitions import ONE, classes_like, stored, typed
 from tests.support.local_mode import IN_PROCESS
 from tests.support.servers import wait_until_writable
+from weaviate.util import parse_version_string
 
 pytestmark = pytest.mark.filterwarnings("error:schema.ensure")
 
@@ -91,3 +92,16 @@ def test_an_old_worker_gets_a_renamed_property_back_empty_and_a_repeated_apply_m
     client.data_object.create({"title": "Tides"}, name, ONE)
     client.schema.apply(new, rename={f"{name}.title": "headline"})
     assert stored(client, name) == {ONE: {"headline": "Tides"}}
+
+
+@pytest.mark.since("1.30")
+def test_async_replication_is_a_difference_only_if_the_server_stores_it(client, name):
+    client.schema.create_class({"class": name, "replicationConfig": {"factor": 1}})
+    wanted = {"class": name, "replicationConfig": {"factor": 1, "asyncEnabled": True}}
+    is_derived = parse_version_string(client.get_meta()["version"]) >= (1, 38)
+
+    assert ("asyncEnabled" in str(client.schema.diff(wanted))) != is_derived
+
+    client.schema.apply(wanted)
+    client.schema.ensure(wanted)  # a warning is an error here
+    assert client.schema.get(name)["replicationConfig"]["asyncEnabled"] != is_derived

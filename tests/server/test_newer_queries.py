@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -213,6 +214,24 @@ class TestWhatOnlySearchMessagesHave:
 
         assert set(titles[: len(expected)]) == {f"title {number}" for number in expected}
         assert len(titles) == len(IDS)
+
+    def test_a_time_decay_warns_if_and_only_if_the_server_drops_its_origin(self, client, make_class):
+        name = make_class({"name": "day", "dataType": ["date"]})
+        for distance, year in enumerate((2020, 2024, 2026)):
+            client.data_object.create({"day": f"{year}-01-01T00:00:00Z"}, name, vector=[1.0, distance])
+        query = client.query.get(name, ["day"]).with_near_vector({"vector": [1.0, 0.0]})
+
+        def first_year(origin):
+            decay = {"property": "day", "origin": origin, "scale": timedelta(days=30)}
+            boosted = query.copy().with_boost({"conditions": [{"timeDecay": decay}], "weight": 0.8})
+            return boosted.do()["data"]["Get"][name][0]["day"][:4]
+
+        moment = datetime(2024, 1, 1, tzinfo=UTC)
+        for origin in moment, moment.date(), "2024-01-01", "2024-01-01T9:00:00", "2024-01-01T00:00:00.5+02:00":
+            assert first_year(origin) == "2024", origin
+        for origin in str(moment), "2024-01-01T00:00", "2024-01-01T00:00:00+0000", "20240101", "2024-02-30":
+            with pytest.warns(UserWarning, match="origin is .*, so the server ignores this condition"):
+                assert first_year(origin) == "2020", origin
 
     def test_diversity_prefers_objects_that_differ(self, client, make_class):
         name = make_class({"name": "number", "dataType": ["int"]})

@@ -4,6 +4,9 @@ from uuid import UUID
 
 import pytest
 
+from weaviate import Tenant, TenantActivityStatus
+from weaviate.exceptions import ReadOnlyShardError
+
 IDS = [str(UUID(int=number)) for number in range(1, 31)]
 NUMBER = {"name": "n", "dataType": ["int"]}
 EVERYTHING = {"path": ["n"], "operator": "GreaterThanEqual", "valueInt": 0}
@@ -58,3 +61,17 @@ def test_a_delete_without_matches_has_no_failures(client, make_class):
     results = client.batch.delete_objects(name, EVERYTHING)["results"]
 
     assert (results["matches"], results["failed"], results["objects"]) == (0, 0, None)
+
+
+def test_the_advice_works_beside_an_inactive_tenant(client, make_class, back_end):
+    name = make_class(NUMBER, multiTenancyConfig={"enabled": True})
+    client.schema.add_class_tenants(name, ["busy", Tenant("idle", TenantActivityStatus.COLD)])
+    client.data_object.create({"n": 1}, name, tenant="busy")
+    client.schema.update_class_shard(name, "READONLY", shard_name="busy")
+
+    with pytest.raises(ReadOnlyShardError, match="READY" if back_end.is_local else "shard_name=tenant"):
+        client.data_object.create({"n": 2}, name, tenant="busy")
+    client.schema.update_class_shard(name, "READY", shard_name="busy")
+    client.data_object.create({"n": 3}, name, tenant="busy")
+
+    assert sorted(item["properties"]["n"] for item in client.data_object.iterate(name, tenant="busy")) == [1, 3]

@@ -1,8 +1,11 @@
 """Tenants on servers: made, switched, read, removed, and objects that belong to one."""
 
+from collections import UserString
+from uuid import uuid4
+
 import pytest
 
-from weaviate import Tenant, TenantActivityStatus
+from weaviate import Shard, Tenant, TenantActivityStatus
 from weaviate.exceptions import TenantNotFoundError, UnexpectedStatusCodeException, WeaviateGraphQLError
 
 HOT, COLD = TenantActivityStatus.HOT, TenantActivityStatus.COLD
@@ -104,3 +107,69 @@ def test_a_v3_query_returns_the_error_for_a_missing_tenant(client, shared):
     answer = client.query.get(shared, ["title"]).with_tenant("nobody").do()
 
     assert isinstance(WeaviateGraphQLError(answer["errors"]), TenantNotFoundError)
+
+
+def test_a_uuid_names_a_tenant_that_is_managed(client, shared):
+    ada, bob = uuid4(), uuid4()
+
+    client.schema.add_class_tenants(shared, [ada, Tenant(bob)])
+    client.schema.update_class_tenants(shared, [Tenant(bob, COLD)])
+    assert statuses(client, shared) == {str(ada): HOT, str(bob): COLD}
+    assert client.schema.get_class_tenant(shared, bob) == Tenant(str(bob), COLD)
+    assert client.schema.update_class_shard(shared, "READY", shard_name=ada) == {"status": "READY"}
+
+    client.schema.remove_class_tenants(shared, [ada, Tenant(bob)])
+    assert not client.schema.tenant_exists(shared, ada)
+    assert statuses(client, shared) == {}
+
+
+def test_a_uuid_names_the_tenant_of_writes_and_reads(client, shared):
+    user, data = uuid4(), client.data_object
+    client.schema.property.create(shared, {"name": "next", "dataType": [shared]})
+    client.schema.add_class_tenants(shared, [str(user)])
+    client.batch.configure(raise_on_error=True)
+    is_milk = {"path": ["title"], "operator": "Equal", "valueText": "milk"}
+
+    first = data.create({"title": "tea"}, shared, tenant=user)
+    with client.batch as batch:
+        second = batch.add_data_object({"title": "salt"}, shared, tenant=user)
+        batch.add_reference(second, shared, "next", first, shared, tenant=user)
+    client.batch.import_objects([{"title": "milk"}], shared, tenant=user)
+    client.batch.wait_for_vector_indexing([Shard(shared, user)])
+    client.batch.update_objects(shared, [{"id": second, "title": "sugar"}], tenant=user)
+    data.update({"title": "coffee"}, shared, first, tenant=user)
+    data.reference.add(first, "next", second, shared, shared, tenant=user)
+
+    for objects in (
+        data.get(class_name=shared, tenant=user)["objects"],
+        data.iterate(shared, tenant=user),
+        data.export(shared, tenant=user).to_dicts(),
+        client.with_options(tenant=user).data_object.iterate(shared),
+    ):
+        links = {each["properties"]["title"]: len(each["properties"].get("next") or []) for each in objects}
+        assert links == {"coffee": 1, "sugar": 1, "milk": 0}
+    assert data.get_by_id(first, class_name=shared, tenant=user)["properties"]["title"] == "coffee"
+
+    client.batch.delete_objects(shared, is_milk, tenant=user)
+    data.delete(second, shared, tenant=user)
+    assert not data.exists(second, shared, tenant=user)
+    assert client.query.get(shared, ["title"]).with_tenant(user).do()["data"]["Get"][shared] == [{"title": "coffee"}]
+
+
+def test_a_text_is_no_list_of_tenants(client, shared):
+    with pytest.raises(TypeError, match="tenants must be a list"):
+        client.schema.remove_class_tenants(shared, UserString("ada"))
+
+
+def test_an_import_says_how_to_add_or_activate_its_tenant(client, shared):
+    client.schema.add_class_tenants(shared, [Tenant("bob", COLD)])
+    client.batch.configure(raise_on_error=False, callback=None)
+
+    for tenant, advice in ("ada", "schema.add_class_tenants"), ("bob", "status to HOT"):
+        with pytest.warns(UserWarning, match=advice):
+            result = client.batch.import_objects([{"title": "tea"}], shared, tenant=tenant)
+        assert advice in result.failed[0].reason
+
+    client.batch.configure(raise_on_error=True, callback=None)
+    with pytest.raises(TenantNotFoundError, match="add_class_tenants"):
+        client.batch.import_objects([{"title": "tea"}], shared, tenant="ada")

@@ -2,11 +2,13 @@
 
 import dataclasses
 import json
+from collections import UserString
 from datetime import UTC, date, datetime
 from decimal import Decimal
 from types import SimpleNamespace
 from uuid import uuid4
 
+import numpy as np
 import pydantic
 import pytest
 from weaviate_codegen.cli import main as codegen
@@ -14,8 +16,16 @@ from weaviate_codegen.cli import main as codegen
 from tests.support.definitions import prop
 from tests.support.stand_ins import UUID
 from tests.support.tools import load_module
+from weaviate.exceptions import BatchError
 
 PRICE, DAY, MIDNIGHT = Decimal("19.99"), date(2024, 1, 2), datetime(2024, 1, 2, tzinfo=UTC)
+
+
+class LazyText(UserString):
+    """A text whose letters are `str`, like those of a lazy translation."""
+
+    def __iter__(self):
+        return iter(self.data)
 
 
 @pytest.fixture
@@ -26,6 +36,7 @@ def shop(client, make_class, tmp_path):
     product = make_class(
         *(prop("price", "number"), prop("prices", "number[]"), prop("stock", "int"), prop("photo", "blob")),
         *(prop("releasedOn", "date"), prop("days", "date[]"), prop("tags", "text[]"), prop("madeBy", maker)),
+        *(prop("isNew", "boolean"), prop("sizes", "int[]"), prop("flags", "boolean[]")),
         prop("offer", "object") | {"nestedProperties": fields},
         prop("offers", "object[]") | {"nestedProperties": fields},
         vectorizer="none",
@@ -110,6 +121,30 @@ def test_decimals_dates_bytes_and_sets(client, shop):
         assert (found.price, found.prices, found.stock, found.photo) == (19.99, [19.99, 5], 3, b"\x00\xff"), name
         assert (found.released_on, found.days, found.tags) == (MIDNIGHT, [MIDNIGHT, MIDNIGHT], ["tool"]), name
         assert (found.offer.list_price, found.offer.day) == (19.99, MIDNIGHT), name
+
+
+def test_scalars_and_arrays_of_numpy(client, shop):
+    scores = np.array([0.25, 0.75], dtype=np.float32)
+    scalars = {"stock": scores.argmax(), "price": scores.max(), "is_new": scores.min() > 0.5}
+    arrays = {"prices": scores, "sizes": np.arange(2), "flags": scores > 0.5, "tags": np.array(["tool"])}
+
+    for name, found in stored_by(WRITES, client, shop, scalars | arrays):
+        assert (found.stock, found.price, found.is_new) == (1, 0.75, False), name
+        assert (found.prices, found.sizes, found.flags) == ([0.25, 0.75], [0, 1], [False, True]), name
+        assert found.tags == ["tool"], name
+
+
+def test_a_text_that_is_no_str_is_not_split_into_letters(client, shop):
+    writes = [write for name, write in WRITES.items() if "pydantic" not in name]  # pydantic has its own error
+
+    for write in writes:
+        client.data_object.replace({}, shop.Product, UUID, upsert=True)
+
+        with pytest.raises((TypeError, BatchError), match="tags must be a list of str, LazyText was given"):
+            write(client, shop.Product, {"tags": LazyText("Garden")})
+
+    with pytest.raises(TypeError, match="ContainsAny takes a list"):
+        shop.Product.tags.contains_any(LazyText("Garden"))
 
 
 def test_values_inside_nested_dicts(client, shop):

@@ -1,4 +1,4 @@
-"""Checkers accept the decimals, dates and references that writes and filters take, and reads keep their types."""
+"""Checkers accept the values that writes, filters and boosts take, and reads keep their types."""
 
 from __future__ import annotations
 
@@ -16,11 +16,13 @@ if TYPE_CHECKING:
 pytestmark = pytest.mark.tools
 
 TYPES = {"price": "number", "prices": "number[]", "day": "date", "days": "date[]", "cents": "int", "parts": "Product"}
+TYPES |= {"sizes": "int[]", "sold": "boolean", "tags": "text[]"}
 FORMS = {"lenient": ["--client"], "strict": ["--strict"], "stubbed": ["--strict", "--client"]}
 PROGRAM = """\
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from decimal import Decimal
 from typing import assert_type
+import numpy as np
 from {}_shop import Product, TypedClient
 client, price, day = TypedClient(), Decimal("19.99"), date.today()
 product = Product(price=price, prices=[price, 1.5], day=day, days=[day])
@@ -39,6 +41,22 @@ client.data_object.create(dict(price=price), Product)
 client.data_object.update({{"prices": [price], "parts": [product, Product.ref(product.uuid)]}}, Product, product.uuid)
 client.data_object.replace({{"price": price, "day": day}}, Product, product.uuid, upsert=True)
 client.data_object.replace(product, upsert=True)
+scores = np.array([0.25, 0.75], dtype=np.float32)
+Product(cents=np.int64(1), price=np.float32(0.5), sold=np.True_, prices=scores, sizes=np.arange(2))
+product.cents, product.price, product.sold, product.prices = np.int64(1), np.int64(1), np.True_, [np.float32(0.5)]
+week = timedelta(days=7)
+query.with_boost({{"conditions": [{{"timeDecay": {{"property": Product.day, "scale": week, "origin": day}}}}]}})
+query.with_boost({{"conditions": [{{"timeDecay": {{"property": "day", "scale": "7d", "offset": week}}}}]}})
+query.with_boost({{"conditions": [{{"numericDecay": {{"property": Product.price, "origin": 1, "scale": 2}}}}]}})
+query.with_boost({{"conditions": [{{"propertyValue": {{"property": Product.cents}}}}]}})
+Product(cents=np.float32(0.5))  # mistake
+Product(sold=np.int64(1))  # mistake
+Product(price=scores)  # mistake
+query.with_where(Product.tags == "tea")  # mistake
+query.with_where(Product.parts == product)  # mistake
+query.with_where((Product.tags == "tea") & (Product.cents > 1))  # mistake
+query.with_where((Product.cents > 1) & (Product.parts == product))  # mistake
+query.with_where(~Product.sold)  # mistake
 Product(price="19.99")  # mistake
 Product(prices=["19.99"])  # mistake
 Product(day="2024-01-02")  # mistake

@@ -44,6 +44,7 @@ _BEACON = re.compile(r"weaviate://(?P<host>[^/]+)/(?:[^/]+/)?(?P<id>[^/]+)")
 _OBJECT_URL = re.compile(r"(?:(?:https?://)?[^/]+)?(?:/[^/]+)*?/v1/objects/(?:[^/]+/)?(?P<id>[^/]+)")
 _HOST = re.compile(r"localhost|(?=.*[A-Za-z])[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+")
 _VERSION = re.compile(r"v?(\d+)(?:\.(\d+)|$)")
+_DECAY_ORIGIN = re.compile(r"\d{4}-\d\d-\d\d(T([01]?\d|2[0-3]):\d\d:\d\d([.,]\d+)?(Z|[+-]\d\d:\d\d)?)?", re.ASCII)
 
 FLOAT32_MAX = 3.4028235677973362e38
 """The largest number that rounds to a finite 32-bit float. A larger number makes the server reject a whole batch."""
@@ -136,6 +137,15 @@ def property_name_of(name: str) -> str:
     Don't use this for nested properties, whose names the server does not change.
     """
     return name[:1].lower() + name[1:]
+
+
+@overload
+def tenant_name_of(tenant: UUID) -> str: ...
+@overload
+def tenant_name_of(tenant: None) -> None: ...
+def tenant_name_of(tenant: UUID | None) -> str | None:
+    """Return the name of a tenant. A `uuid.UUID` stands for its text, and any other value stays as it is."""
+    return str(tenant) if isinstance(tenant, uuid_lib.UUID) else tenant
 
 
 def get_valid_uuid(uuid: UUID) -> str:
@@ -287,6 +297,11 @@ def with_lists(value: Any) -> Any:
     return value.tolist() if hasattr(value, "tolist") else value
 
 
+def is_numpy_time(value: object) -> bool:
+    """Return True for a `datetime64` or `timedelta64` of numpy, and for an array of them."""
+    return getattr(getattr(value, "dtype", None), "kind", None) in {"M", "m"}
+
+
 def split_vectors(vector: VectorInput) -> tuple[list[Any] | None, dict[str, list[Any]] | None]:
     """Split a `vector` argument into the pair (unnamed vector, dict of named vectors). A missing part is None.
 
@@ -367,6 +382,21 @@ def rfc3339(moment: datetime.date) -> str:
     if offset % datetime.timedelta(minutes=1):  # RFC 3339 has offsets in minutes, historic time zones have seconds
         moment = moment.astimezone(datetime.UTC)
     return moment.isoformat()
+
+
+def decay_origin(text: str) -> datetime.datetime | None:
+    """Parse the origin of a time decay as the server does. Return None for a spelling that the server can't read.
+
+    The default time zone is UTC.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/boost_scorer.go#L36-L41
+    """
+    if not _DECAY_ORIGIN.fullmatch(text):
+        return None
+    try:
+        moment = datetime.datetime.fromisoformat(re.sub(r"T(?=\d:)", "T0", text))  # Python needs two digits of an hour
+    except ValueError:
+        return None
+    return moment.replace(tzinfo=moment.tzinfo or datetime.UTC)
 
 
 def parse_version_string(ver_str: str) -> tuple[int, int]:

@@ -20,7 +20,7 @@ from urllib.parse import quote, unquote, urlsplit
 
 import orjson
 
-from weaviate._core.arguments import CLASS_NAME, PROPERTY_NAME, check_type, rfc3339, type_name
+from weaviate._core.arguments import CLASS_NAME, PROPERTY_NAME, check_type, is_numpy_time, rfc3339, type_name
 from weaviate._core.server_faults import warn_of_far_properties
 from weaviate.connect.floats import json_number
 from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
@@ -270,7 +270,7 @@ def _plain(value: Any) -> Any:
         return rfc3339(value)
     if is_mapping(value):
         return dict(value)
-    if getattr(getattr(value, "dtype", None), "kind", None) in {"M", "m"}:
+    if is_numpy_time(value):
         raise TypeError("dates of numpy have no time zone: use datetimes with a time zone")
     for method in ("to_dict", "tolist"):
         convert = getattr(value, method, None)

@@ -9,7 +9,7 @@ from weaviate._core.arguments import check_type
 from weaviate.connect import operations
 from weaviate.connect.operations import expect, moment_of, require_server, typed_or_none, typed_result
 from weaviate.rbac.roles import Role, read_role
-from weaviate.types import resource
+from weaviate.types import is_text, resource
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -181,7 +181,7 @@ def _type(oidc: bool) -> str:
 
 
 def _names(roles: str | Iterable[str]) -> list[str]:
-    return [check_type(role, str, "each of roles") for role in ([roles] if isinstance(roles, str) else roles)]
+    return [check_type(role, str, "each of roles") for role in ([roles] if is_text(roles) else roles)]
 
 
 def _user(body: JsonObject) -> User:

@@ -498,3 +498,37 @@ def test_metrics_in_a_list(client):
 def test_a_sort_needs_a_direction(client, name):
     with pytest.raises(QueryTypeError, match=r"add \.asc\(\) or \.desc\(\)"):
         client.query.get(name).with_sort(Article.title)
+
+
+@pytest.mark.parametrize("flag", [Article.published, not Article.published], ids=["bare", "not"])
+def test_a_flag_as_a_filter_is_told_to_compare(flag):
+    client = client_of()[0]
+
+    with pytest.raises(QueryTypeError, match=r"where must be a filter.*== False"):
+        client.query.get(Article).with_where(flag)
+    with pytest.raises(QueryTypeError, match=r"where must be a filter.*== False"):
+        client.batch.delete_objects(Article, flag)
+
+
+def test_a_flag_in_a_combination_of_filters_is_told_to_compare():
+    is_long, flag = Article.word_count > 1000, Article.published
+
+    for combine in lambda: ~flag, lambda: is_long & flag, lambda: flag | is_long:
+        with pytest.raises(TypeError, match="published is not a filter: compare it by == True or == False"):
+            combine()
+
+
+def test_a_boost_takes_typed_properties_of_the_class_itself():
+    query = client_of()[0].query.get(Article)
+
+    def boosted(date, number):
+        conditions = [
+            {"timeDecay": {"property": date, "scale": "7d"}},
+            {"numericDecay": {"property": number, "origin": 1, "scale": 2}},
+            {"propertyValue": {"property": number}},
+        ]
+        return query.copy().with_boost({"conditions": conditions}).build()
+
+    assert boosted(Article.published_at, Article.word_count) == boosted("publishedAt", "wordCount")
+    with pytest.raises(QueryValueError, match=r"details\.price, but a boost takes only properties of the class"):
+        boosted(Article.published_at, Article.details.price)

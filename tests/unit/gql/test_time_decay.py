@@ -1,4 +1,6 @@
-"""The server drops a duration that it can't read without an error, so the client warns."""
+"""The server drops a duration or an origin that it can't read without an error, so the client warns."""
+
+from datetime import timedelta
 
 import pytest
 
@@ -26,3 +28,25 @@ def test_an_offset_that_has_no_effect_warns():
 @pytest.mark.parametrize("offset", ["0", "0d", "2h"])
 def test_durations_of_the_server_do_not_warn(scale, offset):
     assert f'scale:"{scale}"' in boost(scale=scale, offset=offset)
+
+
+def test_a_timedelta_is_sent_in_seconds():
+    query = boost(scale=timedelta(weeks=1), offset=timedelta(microseconds=5))
+
+    assert 'scale:"604800.000000s"' in query
+    assert 'offset:"0.000005s"' in query
+
+
+@pytest.mark.parametrize("scale", [timedelta(0), timedelta(days=-1)], ids=str)
+def test_a_timedelta_that_has_no_effect_warns(scale):
+    with pytest.warns(UserWarning, match="scale is .*, so the server ignores this condition"):
+        boost(scale=scale)
+
+
+def test_an_origin_that_has_no_effect_warns_and_is_sent():
+    with pytest.warns(UserWarning, match=r"origin is '2024-01-01T00:00', so the server ignores.*Give a datetime"):
+        assert 'origin:"2024-01-01T00:00"' in boost(origin="2024-01-01T00:00")
+
+
+def test_now_is_an_origin():
+    assert 'origin:"now"' in boost(origin="now")

@@ -23,6 +23,7 @@ from weaviate.classes._typing.by_checker import ByChecker as ByChecker
 from weaviate.classes._typing.by_checker import ComputedFilter as ComputedFilter
 from weaviate.classes._typing.by_checker import Only as Only
 from weaviate.classes._typing.by_checker import Untyped as Untyped
+from weaviate.classes.expressions import DateExpression, IntExpression, NumberExpression
 from weaviate.classes.record import Model, Ref
 from weaviate.classes.typed_conditions import Condition
 from weaviate.data.replication import ConsistencyLevel
@@ -114,20 +115,20 @@ class HybridOptions(TypedDict, Generic[_Name, _Targets, _Search, _Operator], tot
 
 # Boosts
 
-class TimeDecay(searches.TimeDecay, Generic[_Name]):
-    property: Required[_Name]
+class TimeDecay(searches.TimeDecay, Generic[_T]):
+    property: Required[_T]
 
-class NumericDecay(searches.NumericDecay, Generic[_Name]):
-    property: Required[_Name]
+class NumericDecay(searches.NumericDecay, Generic[_T]):
+    property: Required[_T]
 
-class PropertyValue(searches.PropertyValue, Generic[_Name]):
-    property: Required[_Name]
+class PropertyValue(searches.PropertyValue, Generic[_T]):
+    property: Required[_T]
 
 class BoostCondition(searches.BoostCondition, Generic[_T, _Name], total=False):
     filter: _T | Untyped | Condition[Any]
-    timeDecay: TimeDecay[_Name]
-    numericDecay: NumericDecay[_Name]
-    propertyValue: PropertyValue[_Name]
+    timeDecay: TimeDecay[_Name | DateExpression[Any]]
+    numericDecay: NumericDecay[_Name | IntExpression[Any] | NumberExpression[Any]]
+    propertyValue: PropertyValue[_Name | IntExpression[Any] | NumberExpression[Any]]
 
 class Boost(searches.Boost, Generic[_T]):
     conditions: Required[Sequence[_T | Untyped]]

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import UTC, datetime
 from math import log1p, sqrt
 from typing import TYPE_CHECKING, Any, TypeAlias
 
+from weaviate._core.arguments import decay_origin
 from weaviate._core.definitions import data_type_of
 from weaviate._core.objects import COMPARISONS
 from weaviate.local.exchange import Refusal
@@ -89,7 +89,8 @@ class Boosting:
         if function := condition.get("timeDecay"):
             times = {at: nanoseconds(value) / 1e9 for at, value in self.values(function, rows, "date").items()}
             spans = {name: seconds_of(function[name] or "0") for name in ("scale", "offset")}
-            return _decayed(times, {**function, **spans, "origin": self.origin(function["origin"])})
+            origin = self.origin(function["origin"])
+            return {} if origin is None else _decayed(times, {**function, **spans, "origin": origin})
         raise Refusal("a condition of a boost needs a filter, a decay or a property value")
 
     def values(self, function: JsonObject, rows: Sequence[Row], *data_types: str) -> dict[int, Any]:
@@ -104,18 +105,15 @@ class Boosting:
         self.read.add(name)
         return _values_of(name, rows)
 
-    def origin(self, text: str) -> float:
-        """Convert the origin of a time decay to seconds since 1970.
+    def origin(self, text: str) -> float | None:
+        """Convert the origin of a time decay to seconds since 1970. "" and "now" mean now.
 
-        "" and "now" mean now, and the default zone is UTC.
+        Return None for an origin that the server can't read. The server then ignores the condition.
         """
         if text in ("", "now"):
             return self.store.now() / 1000
-        try:
-            moment = datetime.fromisoformat(text)
-        except ValueError:
-            raise Refusal(f"the origin of a decay must be now or a date like 2024-01-31, '{text}' was given") from None
-        return moment.replace(tzinfo=moment.tzinfo or UTC).timestamp()
+        moment = decay_origin(text)
+        return None if moment is None else moment.timestamp()
 
 
 def _values_of(name: str, rows: Sequence[Row]) -> dict[int, Any]:

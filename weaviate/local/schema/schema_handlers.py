@@ -5,6 +5,7 @@ from __future__ import annotations
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core import server_faults
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import data_type_of
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
@@ -149,11 +150,14 @@ def _show_tokens(
 def list_shards(server: ServerState, request: LocalRequest) -> LocalResponse:
     """Handle GET /schema/{className}/shards: list the active shards with their statuses."""
     collection = server.store.require(request.path["className"], 404)
+    active = collection.active_partitions()
+    if len(active) < len(collection.partitions) and not request.tenant:
+        server.store.note_fault(server_faults.SHARDS_WITH_INACTIVE_TENANT, collection.name)
     return LocalResponse(
         200,
         [
             {"name": shard, "status": status, "vectorQueueSize": 0}
-            for partition in collection.active_partitions()
+            for partition in active
             for shard, status in partition.shards.items()
         ],
     )
