@@ -4,8 +4,9 @@ from uuid import UUID
 
 import pytest
 
+from tests.support.local_mode import BACK_ENDS
 from weaviate import Tenant, TenantActivityStatus
-from weaviate.exceptions import ReadOnlyShardError
+from weaviate.exceptions import ReadOnlyShardError, UnexpectedStatusCodeException
 
 IDS = [str(UUID(int=number)) for number in range(1, 31)]
 NUMBER = {"name": "n", "dataType": ["int"]}
@@ -75,3 +76,13 @@ def test_the_advice_works_beside_an_inactive_tenant(client, make_class, back_end
     client.data_object.create({"n": 3}, name, tenant="busy")
 
     assert sorted(item["properties"]["n"] for item in client.data_object.iterate(name, tenant="busy")) == [1, 3]
+
+
+@pytest.mark.only("1.24", "1.39")
+@pytest.mark.not_for(*BACK_ENDS, reason="local mode lists the shards, and warns")
+def test_a_call_for_all_shards_says_how_to_leave_out_an_inactive_tenant(client, make_class):
+    name = make_class(NUMBER, multiTenancyConfig={"enabled": True})
+    client.schema.add_class_tenants(name, ["busy", Tenant("idle", TenantActivityStatus.COLD)])
+
+    with pytest.raises(UnexpectedStatusCodeException, match=r"has an inactive tenant.*shard_name=tenant"):
+        client.schema.update_class_shard(name, "READY")
