@@ -115,12 +115,22 @@ def test_a_uuid_names_a_tenant_that_is_managed(client, shared):
     client.schema.add_class_tenants(shared, [ada, Tenant(bob)])
     client.schema.update_class_tenants(shared, [Tenant(bob, COLD)])
     assert statuses(client, shared) == {str(ada): HOT, str(bob): COLD}
-    assert client.schema.get_class_tenant(shared, bob) == Tenant(str(bob), COLD)
+    assert client.schema.get_class_tenant(shared, bob) == Tenant(str(bob), COLD) == Tenant(bob, COLD)
     assert client.schema.update_class_shard(shared, "READY", shard_name=ada) == {"status": "READY"}
 
     client.schema.remove_class_tenants(shared, [ada, Tenant(bob)])
     assert not client.schema.tenant_exists(shared, ada)
     assert statuses(client, shared) == {}
+
+
+def test_a_batch_refuses_a_number_as_a_tenant_by_name(client, shared):
+    with pytest.raises(TypeError, match="tenant must be str"):
+        client.batch.import_objects([{"title": "milk"}], shared, tenant=42)
+    with client.batch as batch:
+        with pytest.raises(TypeError, match="tenant must be str"):
+            batch.add_data_object({"title": "salt"}, shared, tenant=42)
+        with pytest.raises(TypeError, match="tenant must be str"):
+            batch.add_reference(uuid4(), shared, "next", uuid4(), shared, tenant=42)
 
 
 def test_a_uuid_names_the_tenant_of_writes_and_reads(client, shared):

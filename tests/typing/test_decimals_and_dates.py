@@ -15,8 +15,17 @@ if TYPE_CHECKING:
 
 pytestmark = pytest.mark.tools
 
-TYPES = {"price": "number", "prices": "number[]", "day": "date", "days": "date[]", "cents": "int", "parts": "Product"}
-TYPES |= {"sizes": "int[]", "sold": "boolean", "tags": "text[]"}
+TYPES = {
+    "price": "number",
+    "prices": "number[]",
+    "day": "date",
+    "days": "date[]",
+    "cents": "int",
+    "parts": "Product",
+    "sizes": "int[]",
+    "sold": "boolean",
+    "tags": "text[]",
+}
 FORMS = {"lenient": ["--client"], "strict": ["--strict"], "stubbed": ["--strict", "--client"]}
 PROGRAM = """\
 from datetime import date, datetime, timedelta
