@@ -5,8 +5,10 @@ import re
 
 import pytest
 
+import weaviate
 from tests.support import local_mode
 from tests.support.definitions import prop, rows
+from tests.support.servers import WITHOUT_GRAPHQL
 from weaviate.util import generate_uuid5
 
 pytestmark = pytest.mark.not_for(*local_mode.BACK_ENDS, reason="it does not merge shards")
@@ -72,3 +74,26 @@ def test_an_old_client_notices_that_its_class_was_created_again_with_three_shard
 
     assert all_pages(old, name) == by_uuid
     assert all_pages(connect(), name) == by_uuid
+
+
+@pytest.mark.not_for(WITHOUT_GRAPHQL, *local_mode.BACK_ENDS, reason="it needs GraphQL, and shards that are merged")
+@pytest.mark.parametrize("api", ["auto", "graphql"])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "{Get {PAGE {...Row}}} fragment Row on NAME {n rest _additional {id}}",
+        "{Get {PAGE {... on NAME {n rest _additional {id}}}}}",
+        "{Get {PAGE {n} PAGE {rest}}}",
+    ],
+    ids=["named fragment", "inline fragment", "class twice"],
+)
+def test_the_first_raw_page_of_a_client_is_like_its_later_ones(connect, make_class, text, api):
+    client = connect(additional_config=weaviate.Config(query_api=api))
+    name = make_class(*PROPERTIES, shardingConfig={"desiredCount": 3})
+    write(connect(), name)
+    page_field = 'NAME(where: {path: ["rest"], operator: Equal, valueInt: 0}, offset: 10, limit: 10)'
+    query = text.replace("PAGE", page_field).replace("NAME", name)
+    expected = [(n, 0) for n in sorted(range(0, SIZE, 2), key=generate_uuid5)[10:20]]
+
+    for _ in range(2):
+        assert [(row["n"], row["rest"]) for row in client.query.raw(query)["data"]["Get"][name]] == expected

@@ -10,7 +10,7 @@ from graphql import FieldNode, OperationDefinitionNode, OperationType
 from weaviate._core.definitions import section
 from weaviate._query.conditions import by_uuids, listed, narrowed, needs_value
 from weaviate.connect.repeatable import PAID_FIELDS
-from weaviate.gql.document import selections
+from weaviate.gql.document import fields_of, key_of, selections
 from weaviate.search.fields import SelectedField, Selection, document_of, new_field, selected_fields, written_fields
 from weaviate.search.thresholds import needs_embedding
 
@@ -220,11 +220,17 @@ def _as_classes(roots: Iterable[SelectedField]) -> Classes:
 
 
 def _is_plain(document: DocumentNode, text: str) -> bool:
-    """Return True for a single query without variables or directives, and with fragments only below its classes."""
+    """Return True for a single query that needs nothing resolved or merged down to the properties of its classes."""
     operation, *others = document.definitions
     if others or "@" in text or "$" in text or not isinstance(operation, OperationDefinitionNode):
         return False
-    return operation.operation is OperationType.QUERY and _has_only_fields(operation, 3)
+    return operation.operation is OperationType.QUERY and _has_only_fields(operation, 3) and not _repeats_key(operation)
+
+
+def _repeats_key(operation: OperationDefinitionNode) -> bool:
+    """Return True if two classes of a query without fragments have the same key, so that they share their rows."""
+    keys = [(key_of(root), key_of(each)) for root in fields_of(operation) for each in fields_of(root)]
+    return len(set(keys)) < len(keys)
 
 
 def _has_only_fields(node: FieldNode | OperationDefinitionNode, levels: int) -> bool:
