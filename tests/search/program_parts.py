@@ -91,6 +91,7 @@ def lowered(thresholds):
 
 def without_definitions():
     """Refuse the workarounds the class definition, as a server does for a role that lacks read_collections."""
+    from weaviate._server.catalog import Catalog
     from weaviate.connect.transport import Response
     from weaviate.exceptions import UnexpectedStatusCodeException
 
@@ -98,7 +99,12 @@ def without_definitions():
         yield from ()
         raise UnexpectedStatusCodeException("Get class", Response(403))
 
-    return lowered({f"weaviate.{name}.find_class": find_class for name in ("_query.look_ups", "_server.hidden_expiry")})
+    def keep(catalog, key, *entry, keep=Catalog.keep, **options):
+        if not isinstance(key, str):  # an iteration still reads the class, which such a role would never have cached
+            keep(catalog, key, *entry, **options)
+
+    refused = {f"weaviate.{name}.find_class": find_class for name in ("_query.look_ups", "_server.hidden_expiry")}
+    return lowered(refused | {"weaviate._server.catalog.Catalog.keep": keep})
 
 
 def wait_for_flush():
