@@ -12,6 +12,7 @@ from contextlib import ExitStack, contextmanager, suppress
 import pytest
 
 import weaviate
+from tests.support.definitions import uid
 from tests.support.stand_ins import connection_over
 from tests.unit.batch.fault_server import AsyncServer, FaultServer, async_batch_on, batch_on
 from weaviate.batch import Batch
@@ -228,6 +229,24 @@ def test_of_two_objects_with_one_uuid_the_later_one_stays(server, batch, anna, b
     anna.begin(batch)
     ben.begin(batch)
     anna(batch.add_data_object, {"by": "anna"}, "Article", ID)
+    ben(batch.add_data_object, {"by": "ben"}, "Article", ID)
+    ben.end()
+    anna.end()
+
+    assert server.objects["Article", None, ID]["properties"] == {"by": "ben"}
+
+
+@pytest.mark.parametrize("removed", [0, 4])
+def test_the_later_object_stays_while_the_queue_of_the_earlier_one_changes(server, batch, anna, ben, removed):
+    anna.begin(batch, batch_size=None, dynamic=False)
+    ben.begin(batch)
+    for uuid in ID, uid(1), uid(2), uid(3), uid(4):
+        anna(batch.add_data_object, {"by": "anna"}, "Article", uuid)
+    ben(batch.add_data_object, {"by": "ben"}, "Article", uid(5))
+    for _ in range(removed):
+        anna(batch.pop_object)
+    anna(batch.add_data_object, {"by": "anna"}, "Article", uid(6))
+
     ben(batch.add_data_object, {"by": "ben"}, "Article", ID)
     ben.end()
     anna.end()

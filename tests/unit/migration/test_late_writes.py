@@ -325,6 +325,18 @@ def test_the_warning_names_each_copied_class_and_no_other(caplog):
     assert "requests for Article, Book got no response" in caplog.text
 
 
+def test_the_warning_names_a_request_that_ran_beside_others(monkeypatch, caplog):
+    holding(Scene("refill"), DELETE_OF_CLASS, "times out", monkeypatch)
+
+    assert "may still carry them out (DELETE /schema/{className})" in caplog.text
+
+
+def test_a_run_whose_requests_were_all_answered_logs_no_warning(caplog):
+    Worker(Scene("new alias")).apply()
+
+    assert "was carried out" not in caplog.text
+
+
 def test_a_run_that_fails_after_an_unanswered_batch_names_it_in_the_error():
     with pytest.raises(WeaviateBaseError, match="(?s)403.*requests for Article got no response"):
         Worker(Scene("new alias"), failing_once(answer(504), then=[FORBIDDEN] * 3)).apply()
