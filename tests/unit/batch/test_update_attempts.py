@@ -155,9 +155,8 @@ def test_an_update_that_is_interrupted_during_a_wait_does_not_retry(update, serv
     [(answer(504), False, True), (answer(504), True, False), (answer(503), False, False)],
     ids=["timeout", "dry run", "quick refusal"],
 )
-def test_the_log_names_only_a_change_that_may_land_late(update, server, clock, caplog, fault, dry_run, is_logged):
-    clock.sleep(60)
-    server.faults[ONE] = [fault]
+def test_the_log_names_only_a_change_that_may_land_late(update, server, caplog, fault, dry_run, is_logged):
+    server.faults[ONE] = [fault] * 20
 
     update(rows(ONE), dry_run=dry_run)
 
