@@ -176,6 +176,13 @@ KNOWN_FAULTS = [
         lambda given, _: any(name.startswith("_") for name in given.measured()),
     ),
     KnownFault(
+        "length of a name with _, beside a condition that is corrected",
+        "the same. The plain request finds such an object only because its other condition matches too much",
+        lambda given, _: any(name.startswith("_") for name in given.measured()) and bool(given.negated("IsNull")),
+        outcomes=("wrong in another way than plain",),
+        symptom="the call lacks objects.*; the plain request has objects that don't match",
+    ),
+    KnownFault(
         "length of a late property",
         "LATE_PROPERTY: the index lacks the older objects, and only IsNull has a workaround",
         lambda given, _: given.any_is("late", given.measured()),
@@ -344,6 +351,9 @@ KNOWN_FAULTS = [
 
 BROKEN_GEO_INDEX = re.compile("insert into geo index: .* no (usable|valid) entrypoint")
 """The error with which a plain write now and then fails after objects with coordinates were deleted or replaced."""
+
+FAILED_INDEX_BUILD = re.compile("the index is not ready: .*'status': 'failed'")
+"""The report of a first index that the server now and then fails to build in place, for a class with tenants."""
 
 
 def known_fault(given: Circumstances, server: Abilities, outcome: str, text: str) -> KnownFault | None:

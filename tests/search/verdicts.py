@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from tests.search.blame import OTHERWISE_WRONG, WORSE, WRONG, blame, is_explained, outcome_of
 from tests.search.calls import Call, uuids_of, values_of
-from tests.search.causes import BROKEN_GEO_INDEX, Circumstances, known_fault, suspect
+from tests.search.causes import BROKEN_GEO_INDEX, FAILED_INDEX_BUILD, Circumstances, known_fault, suspect
 from tests.search.drawn_classes import LOCAL_VERSION
 from tests.search.histories import CREATE, EXPIRE, FLUSH, RESTART, Step
 from tests.search.plain_answers import Contents, changed_with_same_tokens, numbers_of, with_empty_token
@@ -117,6 +117,8 @@ class Run:
                 outcome = FAILED_STEP if stage is self._stage else LOCAL
                 if BROKEN_GEO_INDEX.search(str(error)):
                     outcome = "known: a failed write to a geo index"
+                if step.template.startswith("build_index") and FAILED_INDEX_BUILD.search(str(error)):
+                    outcome = "known: a failed build of a first index"
                 case = self.case.with_steps(self.case.steps[: index + 1])
                 text = f"{type(error).__name__}: {error!s:.300}"
                 cause = "an index that was added in place" if self._has_new_index() else f"{step.template:.40}"

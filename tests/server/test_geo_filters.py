@@ -111,3 +111,11 @@ def test_a_delete_that_may_be_cut_off_in_a_large_class_warns_before_it_deletes(s
         client.batch.delete_objects(NAME, {"operator": "Not", "operands": [area(1000)]})
 
     assert count(client, below(2000)) == FARTHEST - 1
+
+
+def test_a_large_count_outside_an_area_ignores_the_deleted_objects_inside(shops, monkeypatch):
+    monkeypatch.setattr("weaviate._query.workarounds.negations.MOST_RESULTS", 100)
+    client = shops()
+    client.batch.delete_objects(NAME, below(6))
+
+    assert count(client, {"operator": "Not", "operands": [area(20)]}) == FARTHEST - 20

@@ -128,7 +128,7 @@ class NegatedCount(Workaround):
         if not _may_be_negative(where):
             return counted
         others = yield from server.count(combined("Not", where))
-        others -= yield from self._count_stale_among(lists, combined("Not", where))
+        others -= yield from self._count_stale_among([*lists, *self._stale_areas(where)], combined("Not", where))
         if others > 10 * counted:
             yield from server.warn_if_slow("A filter without a negation avoids that.", number=others)
         # Writes may happen between the counts. The server's own count is never too low, so it is an upper bound.
@@ -139,8 +139,14 @@ class NegatedCount(Workaround):
         negated_by_list = yield from self._negated_by_list(where)
         return existing if _is_negative(where, negated_by_list) else counted
 
+    def _stale_areas(self, where: JsonObject) -> list[JsonObject]:
+        """Return the geo conditions of a filter, if the server counts the deleted objects in their areas."""
+        if not self.server.has(server_faults.GEO_COUNT):
+            return []
+        return [each for each in conditions(where) if each.get("operator") == "WithinGeoRange"]
+
     def _count_stale_among(self, lists: list[JsonObject], where: JsonObject) -> StageFlow[int]:
-        """Return how many matches of a large filter don't exist, among those that these lists of uuids match."""
+        """Return how many matches of a large filter don't exist, among those that these uuids or areas match."""
         if not lists:
             return 0
         among = combined("And", where, combined("Or", *lists))
