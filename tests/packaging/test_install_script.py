@@ -1,6 +1,7 @@
-"""`scripts/install` takes packages only from where pip would."""
+"""`scripts/install` chooses a supported Python, and takes packages only from where pip would."""
 
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -8,6 +9,9 @@ import sys
 import pytest
 
 from tests.support.paths import ROOT
+
+NEWEST = max(map(int, re.findall(r"Python :: 3\.(\d+)", (ROOT / "pyproject.toml").read_text("utf-8"))))
+"""The minor version of the newest supported Python."""
 
 
 @pytest.mark.tools
@@ -27,3 +31,43 @@ def test_uv_does_not_bypass_the_index_of_a_quiet_pip(tmp_path):
     assert "No matching distribution found for attrs" in done.stderr
     assert done.returncode == 1
     assert not (tmp_path / ".venv-v3" / "pins").exists()
+
+
+def python_stand_in(path, minor):
+    """Write an interpreter that answers checks of its version. For any other use, it prints that version and fails."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(
+        f"""#!/bin/sh
+        case "$2" in
+        *version_info*) exec "{sys.executable}" -Sc "import sys; sys.version_info = (3, {minor}, 1); $2" ;;
+        *) echo "using 3.{minor}" >&2; exit 1 ;;
+        esac
+        """
+    )
+    path.chmod(0o755)
+
+
+@pytest.mark.tools
+@pytest.mark.parametrize(
+    ("installed", "settings", "chosen"),
+    [
+        ({"python3": NEWEST + 1, f"python3.{NEWEST}": NEWEST}, {}, NEWEST),
+        ({"python3": NEWEST + 1, ".pyenv/versions/3.12.1/bin/python": 12}, {}, 12),
+        ({"python3": 11, "python3.13": 13}, {}, 11),
+        ({"python3": 10, "python3.13": 13}, {}, 13),
+        ({"python3": NEWEST + 1}, {}, NEWEST + 1),
+        ({"python3": NEWEST + 1, "python3.13": 13}, {"PYTHON": "python3"}, NEWEST + 1),
+        ({".venv/bin/python": NEWEST + 1, "python3": 13}, {}, NEWEST + 1),
+    ],
+)
+def test_a_supported_python_comes_before_a_newer_one_that_nobody_chose(tmp_path, installed, settings, chosen):
+    shutil.copytree(ROOT / "scripts", tmp_path / "scripts")
+    for command in ("bash", "dirname"):
+        (tmp_path / command).symlink_to(shutil.which(command))
+    for name, minor in installed.items():
+        python_stand_in(tmp_path / name, minor)
+    env = {"PATH": str(tmp_path), "HOME": str(tmp_path), **settings}
+
+    done = subprocess.run([tmp_path / "scripts" / "install"], env=env, capture_output=True, text=True, check=False)
+
+    assert done.stderr.splitlines()[-1] == f"using 3.{chosen}"
