@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import ast
 import re
+import runpy
 import shutil
 import tempfile
 import tomllib
@@ -21,7 +22,7 @@ from hatchling.builders.wheel import WheelBuilder
 from hatchling.metadata.plugin.interface import MetadataHookInterface
 
 PROJECT = Path(__file__).resolve().parents[1]
-GUIDE = PROJECT / "docs" / "switching" / "installing-beside.md"
+GUIDE = "docs/switching/installing-beside.md"
 NEW_NAME = "weaviate_typed"
 OFFICIAL = "# the official client"
 COMMAND = re.compile(r"(?<![\w./-])(?<!from )weaviate(?= (?:check|copy|export|import|schema|switch)\b)")
@@ -78,7 +79,8 @@ class ProjectMetadata(MetadataHookInterface):
             for extra, requirements in project["optional-dependencies"].items()
             if extra != "dev"
         }
-        project["readme"] = {"content-type": "text/markdown", "text": GUIDE.read_text("utf-8")}
+        index_page = runpy.run_path(str(PROJECT / "scripts" / "index_page.py"))["index_page"]
+        project.update(index_page(GUIDE))
         plugins = project["entry-points"]["pytest11"]
         plugins[NEW_NAME] = plugins.pop("weaviate")
         metadata.update({field: project[field] for field in metadata["dynamic"]})

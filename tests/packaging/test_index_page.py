@@ -1,0 +1,68 @@
+"""The description and the project URLs that a package index shows."""
+
+import email
+import re
+import shutil
+import zipfile
+
+import pytest
+
+from tests.support.paths import ROOT
+from tests.support.tools import run_python
+from weaviate import __version__
+
+pytestmark = pytest.mark.tools
+
+ADDRESS = "https://example.com/team/weaviate-typed"
+TAG = f"v{__version__}"
+BUILDS = {"wheel": ["--wheel", "."], "wheel from the source archive": ["."], "beside": ["--wheel", "beside"]}
+
+
+def build(folder, repository, arguments):
+    """Build a copy of the project that has this address and almost no code. Return the metadata of its wheel."""
+    for name in ("beside", "docs", "examples", "scripts"):
+        shutil.copytree(ROOT / name, folder / name)
+    (folder / "weaviate").mkdir()
+    for name in ("pyproject.toml", "README.md", "LICENSE", "weaviate/__init__.py"):
+        shutil.copy(ROOT / name, folder / name)
+    settings = (ROOT / "weaviate" / "version.py").read_text("utf-8")
+    settings = re.sub(r"(?m)^REPOSITORY = .*", f"REPOSITORY = {repository!r}", settings)
+    (folder / "weaviate" / "version.py").write_text(settings, "utf-8")
+
+    built = run_python("-m", "build", "--no-isolation", "--outdir", "dist", *arguments, cwd=folder)
+
+    assert built.returncode == 0, built.stdout + built.stderr
+    [wheel] = folder.glob("dist/*.whl")
+    with zipfile.ZipFile(wheel) as archive:
+        [name] = (name for name in archive.namelist() if name.endswith("/METADATA"))
+        return email.message_from_string(archive.read(name).decode())
+
+
+@pytest.mark.parametrize("arguments", BUILDS.values(), ids=BUILDS)
+def test_each_link_is_absolute_and_leads_to_a_file_of_the_release(tmp_path, arguments):
+    metadata = build(tmp_path, ADDRESS, arguments)
+
+    description = metadata.get_payload()
+    paths = re.findall(rf"\]\({ADDRESS}/\w+/{TAG}/([^)#]*)", description)
+    assert re.findall(r"\]\((?!https://).*?\)", description) == []
+    assert "docs/installation.md" in paths
+    assert [path for path in paths if not (ROOT / path).exists()] == []
+    assert f"Source, {ADDRESS}" in metadata.get_all("Project-URL")
+    assert metadata["Description-Content-Type"] == "text/markdown"
+
+
+def test_pictures_folders_and_sections_have_their_own_addresses(tmp_path):
+    description = build(tmp_path, f"{ADDRESS}.git", BUILDS["wheel"]).get_payload()
+
+    assert f"]({ADDRESS}/raw/{TAG}/docs/images/editor.svg)" in description
+    assert f"]({ADDRESS}/tree/{TAG}/examples)" in description
+    assert f"]({ADDRESS}/blob/{TAG}/README.md#start-a-new-project)" in description
+    assert "](https://github.com/weaviate/weaviate)" in description
+    assert 'Without a clone, run `pip install "weaviate-typed' in description
+
+
+def test_without_an_address_the_description_is_the_readme(tmp_path):
+    metadata = build(tmp_path, "", BUILDS["wheel from the source archive"])
+
+    assert metadata.get_payload() == (ROOT / "README.md").read_text("utf-8")
+    assert metadata["Project-URL"] is None
