@@ -1,4 +1,4 @@
-"""The examples of the README that need more than `import weaviate`: generated types, or a fixture."""
+"""The examples of the README that need generated types, and its links."""
 
 import os
 import re
@@ -15,7 +15,7 @@ from tests.support.paths import ROOT
 from tests.typing import checkers
 
 README = ROOT / "README.md"
-TYPED, SWITCH, RAG = (code for _, code in blocks(README, ("py",)))
+TYPED, SWITCH = (code for _, code in blocks(README, ("py",)))
 
 
 @pytest.fixture
@@ -55,15 +55,9 @@ def test_type_checkers_find_the_mistake_in_the_last_line(library, check):
     assert {message.line for message in check(Path.cwd(), "program.py") if message.is_error} == {len(TYPED)}
 
 
-def test_the_test_of_a_rag_function_passes(weaviate_local):
-    exec("\n".join(RAG), namespace := {})
-
-    namespace["test_the_model_gets_the_best_note"](weaviate_local)
-
-
 @pytest.mark.tools
 def test_pytest_runs_in_the_folder_of_the_new_project_without_our_plugins(library):
-    Path("test_rag.py").write_text("\n".join(RAG))
+    Path("test_ready.py").write_text("def test_ready(weaviate_local):\n    assert weaviate_local.is_ready()\n")
 
     done = subprocess.run([sys.executable, "-m", "pytest", "-p", "no:timeout"], capture_output=True, text=True)
 
