@@ -138,9 +138,7 @@ def without_binary(versions: Iterable[str]) -> list[str]:
 
 def how_to_get(missing: list[str]) -> str:
     """Return the end of a sentence about versions that have no binary."""
-    return (
-        f'Weaviate {", ".join(missing)} (no binary). To get the binaries, see "Servers for tests" in CONTRIBUTING.md.'
-    )
+    return f"Weaviate {', '.join(missing)} (no binary). To get the binaries, see docs/development/tests.md."
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

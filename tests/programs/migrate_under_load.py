@@ -3,7 +3,7 @@
     python -m tests.programs.migrate_under_load VERSION [COUNT] [--kills N] [--changes NAME...]
 
 VERSION is that of a real server, or "local". `weaviate schema apply` runs in its own process, once for each of the
-changes. Takes some minutes for each.
+changes. With the default of 100,000 objects, each takes some minutes.
 
 Servers acknowledge the delete of a missing object, so a refill under writers needs --accept writers. The writer
 deletes only objects that are back. With --blind-deletes it deletes any, and those that come back are counted.

@@ -3,6 +3,7 @@
     python -m tests.programs.slow_links 1.39 [OBJECTS]
 
 Both clients run on each link, side by side, because they mostly wait. The server has its default timeouts.
+The links have a round trip of 300 ms or 700 ms, or carry 2 Mbit/s. None of the 2,000 objects may be uploaded twice.
 """
 
 from __future__ import annotations

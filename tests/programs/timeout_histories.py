@@ -1,6 +1,8 @@
-"""Play drawn histories of writes around timeouts, and count the faults: `python -m tests.programs.timeout_histories 3000`.
+"""Run random sequences of writes by several writers around timeouts, and compare each with a plain client.
 
-Each history runs with threads and with asyncio, and with and without requests that land late.
+    python -m tests.programs.timeout_histories 3000
+
+Each sequence runs with threads and with asyncio, and with and without requests that land late.
 """
 
 import argparse

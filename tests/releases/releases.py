@@ -18,7 +18,7 @@ DECIDED = HERE / "decided_breaks.toml"
 PROGRAMS = "Programs written against a released version keep working."
 FILES = "What users stored opens in every later version, and reads the same."
 REPAIR = f"""\
-Repair it so that programs for all releases work. If that would cost more than it gives, add the line to {DECIDED.name}
+Repair it so that programs for all releases work. If no code can serve them all, add the line to {DECIDED.name}
 with the reason, and the step for users to CHANGELOG.md. CONTRIBUTING.md has the rules."""
 MIGRATE = f"""\
 Read the old format too, or migrate it when the file is opened. Only a corrected wrong result may differ: add it to

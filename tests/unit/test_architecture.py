@@ -13,7 +13,7 @@ from tests.support.paths import ROOT
 
 
 def test_the_map_of_the_code_has_every_folder_of_tests():
-    lines = (ROOT / "CONTRIBUTING.md").read_text("utf-8").splitlines()
+    lines = (ROOT / "docs" / "development" / "architecture.md").read_text("utf-8").splitlines()
     mapped = {line.split()[0] for line in lines if line.startswith("    tests/")}
 
     folders = {f"tests/{file.relative_to(ROOT).parts[1]}/" for file in ROOT.glob("tests/*/**/*.py")}

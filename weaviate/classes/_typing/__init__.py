@@ -9,5 +9,5 @@
     by_checker.pyi          the types that differ between checkers. Each checker has a file `for_...pyi`
     generated/              the methods of the client and the clauses, written by `scripts/codegen`
 
-CONTRIBUTING.md follows one call through these files.
+docs/development/architecture.md follows one call through these files.
 """
