@@ -26,7 +26,20 @@ class Item(wv.Model):
     price = wv.Number("price", required=True)
     stock = wv.Int("stock")
     rating = wv.Number("rating")
+    weight = wv.Int("weight")
     released = wv.Date("released")
+
+
+class Size(wv.Nested):
+    width = wv.Int("width")
+    depth = wv.Int("depth")
+
+
+class SizedItem(wv.Model):
+    __collection__ = "PagedItem"
+
+    additional = wv.Additional()
+    size = wv.Object("size", Size)
 
 
 CHAIRS = Item.category == "chairs"
@@ -34,19 +47,24 @@ CHEAP = Item.price <= 80
 NEWEST_FIRST = Item.released.desc()
 
 PLACES = ONE_SHARD, TENANT, THREE_SHARDS = "one shard", "tenant", "three shards"
+NO_HITS, EMPTY_NESTED_FIELD = "no hits", "an empty nested field"
 PAGES = {
     "Equal": (1, 1, 1, lambda page: page.with_where(CHAIRS)),
     "words": (1, 1, 1, lambda page: page.with_where(Item.title.has_words("red"))),
-    "price range": (3, 2, 2, lambda page: page.with_where(CHEAP)),
+    "price range": (2, 2, 2, lambda page: page.with_where(CHEAP)),
     "in stock": (2, 2, 2, lambda page: page.with_where(Item.stock > 0)),
-    "newest": (2, 1, 2, lambda page: page.with_sort(NEWEST_FIRST)),
-    "Equal, newest": (2, 1, 2, lambda page: page.with_where(CHAIRS).with_sort(NEWEST_FIRST)),
-    "required, ascending": (2, 1, 2, lambda page: page.with_sort(Item.price.asc())),
-    "optional, descending": (2, 1, 2, lambda page: page.with_sort(Item.rating.desc())),
-    "optional, ascending": (2, 1, 1, lambda page: page.with_sort(Item.rating.asc())),
-    "price range, cheapest": (2, 1, 1, lambda page: page.with_where(CHEAP).with_sort(Item.price.asc())),
-    "price range, newest": (2, 1, 2, lambda page: page.with_where(CHEAP).with_sort(NEWEST_FIRST)),
-    "since a date, newest": (3, 2, 3, lambda page: page.with_where(Item.released >= START).with_sort(NEWEST_FIRST)),
+    "newest": (1, 1, 2, lambda page: page.with_sort(NEWEST_FIRST)),
+    "Equal, newest": (1, 1, 2, lambda page: page.with_where(CHAIRS).with_sort(NEWEST_FIRST)),
+    "required, ascending": (1, 1, 2, lambda page: page.with_sort(Item.price.asc())),
+    "optional, descending": (1, 1, 2, lambda page: page.with_sort(Item.rating.desc())),
+    "optional, ascending": (1, 1, 1, lambda page: page.with_sort(Item.rating.asc())),
+    "price range, cheapest": (1, 1, 1, lambda page: page.with_where(CHEAP).with_sort(Item.price.asc())),
+    "price range, newest": (1, 1, 2, lambda page: page.with_where(CHEAP).with_sort(NEWEST_FIRST)),
+    "since a date, newest": (2, 2, 3, lambda page: page.with_where(Item.released >= START).with_sort(NEWEST_FIRST)),
+    "by a text": (1, 1, 1, lambda page: page.with_sort(Item.title.asc())),
+    "with a range index, ascending": (2, 2, 2, lambda page: page.with_sort(Item.weight.asc())),
+    NO_HITS: (1, 1, 2, lambda page: page.with_where(Item.category == "sofas")),
+    EMPTY_NESTED_FIELD: (1, 1, 1, lambda page: page),
     "bm25": (1, 1, 1, lambda page: page.with_where(CHAIRS).with_bm25("red")),
     "hybrid": (1, 1, 1, lambda page: page.with_where(CHAIRS).with_hybrid("red", vector=VECTOR)),
     "vector": (1, 1, 1, lambda page: page.with_where(CHEAP).with_near_vector(VECTOR)),
@@ -64,6 +82,8 @@ def item(n):
         "price": n * 7919 % 10007 / 100,
         "stock": n % 8,
         "rating": n % 41 / 10 if n % 10 else None,
+        "weight": n,
+        "size": {"width": n},
         "released": START + timedelta(hours=n),
     }
 
@@ -76,6 +96,8 @@ def fill(client, place):
         THREE_SHARDS: {"shardingConfig": {"desiredCount": 3}},
     }
     properties = typed(title="text", category="text", price="number", stock="int", rating="number", released="date")
+    properties.append({"name": "weight", "dataType": ["int"], "indexRangeFilters": True})
+    properties.append({"name": "size", "dataType": ["object"], "nestedProperties": typed(width="int", depth="int")})
     definition = {"class": "PagedItem", "vectorIndexType": "flat", "properties": properties, **settings[place]}
     client.schema.delete_class("PagedItem")
     client.schema.create_class(definition)
@@ -93,9 +115,12 @@ def requests_of_pages(client, place, caplog):
     requests = {}
     for _ in range(2):
         for name, (*_, with_clauses) in PAGES.items():
-            page = with_clauses(client.query.get(Item).with_limit(20).with_offset(0))
+            page = with_clauses(
+                client.query.get(SizedItem if name == EMPTY_NESTED_FIELD else Item).with_limit(20).with_offset(0)
+            )
             caplog.clear()
-            assert (page.with_tenant("shop") if place == TENANT else page).do()
+            found = (page.with_tenant("shop") if place == TENANT else page).do()
+            assert bool(found) == (name != NO_HITS)
             requests[name] = sum(bool(re.search(r" ms attempt \d+$", line)) for line in caplog.messages)
     return requests
 

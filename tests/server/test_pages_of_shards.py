@@ -9,6 +9,7 @@ import weaviate
 from tests.support import local_mode
 from tests.support.definitions import prop, rows
 from tests.support.servers import WITHOUT_GRAPHQL
+from weaviate.connect import server_apis
 from weaviate.util import generate_uuid5
 
 pytestmark = pytest.mark.not_for(*local_mode.BACK_ENDS, reason="it does not merge shards")
@@ -47,10 +48,9 @@ def test_the_plain_pages_of_several_shards_are_in_uuid_order(client, make_class,
 
 
 @pytest.mark.parametrize(
-    ("selection", "requests"),
-    [("n", 1), ("n _additional { id }", 1), ("n more: _additional { key: id }", 1), ("n _additional { distance }", 2)],
+    "selection", ["n", "n _additional { id }", "n more: _additional { key: id }", "n _additional { distance }"]
 )
-def test_a_page_of_one_shard_is_the_plain_page(client, make_class, caplog, selection, requests):
+def test_a_page_of_one_shard_is_the_plain_page(client, make_class, caplog, selection):
     name = make_class(*PROPERTIES)
     write(client, name)
     plain = page(client.with_options(repairs=False), name, 10, selection)
@@ -58,17 +58,21 @@ def test_a_page_of_one_shard_is_the_plain_page(client, make_class, caplog, selec
     caplog.set_level(logging.DEBUG, "weaviate")
 
     assert page(client, name, 10, selection) == plain
-    assert sum(bool(re.search(r" ms attempt \d+$", line)) for line in caplog.messages) == requests
+    assert sum(bool(re.search(r" ms attempt \d+$", line)) for line in caplog.messages) == 1
 
 
-def test_an_old_client_notices_that_its_class_was_created_again_with_three_shards(connect, make_class):
-    old, other = connect(), connect()
+@pytest.mark.parametrize("is_own", [True, False], ids=["its own at once", "another's after a minute"])
+def test_an_old_client_notices_a_change_to_three_shards(connect, make_class, monkeypatch, is_own):
+    old = connect()
+    other = old.with_options(timeout=60) if is_own else connect()
     name = make_class(*PROPERTIES)
     write(other, name)
     assert sorted(all_pages(old, name)) == [*range(0, SIZE, 2)]
     other.schema.delete_class(name)
     other.schema.create_class({"class": name, "properties": PROPERTIES, "shardingConfig": {"desiredCount": 3}})
     write(other, name)
+    if not is_own:
+        monkeypatch.setattr(server_apis, "MEMORY_SECONDS", 0)
 
     by_uuid = sorted(range(0, SIZE, 2), key=generate_uuid5)
 

@@ -129,7 +129,8 @@ class ClassRequest(SelectedField):
 
     def nested(self, names: Container[str]) -> list[tuple[SelectedField, SelectedField]]:
         """Return (parent, field) for each field two levels below that has one of the names, as in `meta { count }`."""
-        return [(parent, each) for parent in self.fields for each in parent.fields if each.name in names]
+        parents = (*self.fields, *self.hidden)
+        return [(parent, each) for parent in parents for each in parent.fields if each.name in names]
 
     def changed(self, **arguments: Any) -> ClassRequest:
         """Return a copy with the given arguments set, or the request itself if nothing changes. None removes one."""

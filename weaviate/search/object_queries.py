@@ -6,6 +6,7 @@ from copy import copy
 from itertools import groupby
 from typing import TYPE_CHECKING, Any, Unpack, cast
 
+from weaviate._core import server_faults
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import omit
 from weaviate._server.error_texts import lower_limit
@@ -64,7 +65,7 @@ class GetTranslation:
     `is_paid` is True if the query calls a generative or reranker module, which may cost money.
     """
 
-    def __init__(self, field: SelectedField) -> None:
+    def __init__(self, field: SelectedField, release: server_faults.Release) -> None:
         if field.selection is None:
             raise QueryValueError(f"{field.name} needs the properties to select")
         self._selected = ClassSelection(field.name, field.selection)
@@ -75,6 +76,7 @@ class GetTranslation:
         self._modules: JsonObject = {}  # "rerank", "single" and "grouped", unless the search itself runs them
         self._inputs: JsonObject = {}  # the request for the properties that modules read during the search
         self._arguments = field.arguments
+        self._release = release
         self._asks_for_all = asks_for_all(field.arguments)
         with Content(field.name, field.arguments, field.tables, is_class=True) as arguments:
             searches = take_searches(arguments)
@@ -313,7 +315,8 @@ class GetTranslation:
         In a search for all objects within a threshold, a limit that the server rejects as too high is lowered, and a
         warning is issued if the results still fill the last limit.
         """
-        if "boost" in message:  # the server boosts only by properties that the message requests
+        if "boost" in message and server_faults.BOOST_PROPERTY.is_in(self._release):
+            # The server boosts only by properties that the message requests.
             scored = _properties_of(message["boost"]["conditions"])
             message = {**message, "properties": with_properties(message["properties"], scored)}
         reply: JsonObject = {}

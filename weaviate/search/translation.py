@@ -34,17 +34,15 @@ if TYPE_CHECKING:
 
     from graphql.language import DocumentNode
 
+    from weaviate._core.server_faults import Release
     from weaviate.connect.flow import Flow
-    from weaviate.search.fields import SelectedField
+    from weaviate.search.fields import SelectedField, Selection
     from weaviate.search.known_names import KnownNames
     from weaviate.types import JsonObject
 
 
 _Query: TypeAlias = AggregateTranslation | GetTranslation | QueryValueError
-_ROOTS: dict[str, type[AggregateTranslation | GetTranslation]] = {
-    "Aggregate": AggregateTranslation,
-    "Get": GetTranslation,
-}
+_ROOTS = frozenset({"Aggregate", "Get"})
 
 FIRST_CHOICE = {
     "boost or mmr": "messages",  # GraphQL has neither
@@ -79,8 +77,9 @@ def answer_document(
     If `names` is given, it checks for unknown class and property names. `arrays=True` returns vectors as numpy arrays.
     Raises `GraphQLRequiredError` for a clause that the gRPC API does not support.
     """
+    tables, release = (INSTALLED, ()) if names is None else (names.tables, names.apis.release)
     try:
-        translation = Translation(document, variables, operation_name, INSTALLED if names is None else names.tables)
+        translation = Translation(document, variables, operation_name, tables, release)
     except (QueryTypeError, QueryValueError) as error:
         unknown = yield from _unknown_names(document, names, fresh=True)
         return {"errors": unknown or [{"locations": [], "message": str(error), "path": None}]}
@@ -101,7 +100,7 @@ def _unknown_names(
     if names is None or (names.only_if_needed and not is_needed):
         return []
     try:
-        return (yield from names.errors(document, fresh=fresh or is_needed))
+        return (yield from names.errors(document, fresh=fresh))
     except UnauthorizedException:
         raise
     except WeaviateBaseError as error:
@@ -120,29 +119,40 @@ def check_names(
     data: JsonObject,
     *,
     fresh: bool = False,
+    is_paid: bool = False,
 ) -> Flow[list[JsonObject]]:
     """Return the GraphQL errors for unknown names in a document, or an empty list.
 
     `data` is the data of the answer, and is empty if the query has not been sent yet. If every selected field has a
-    value there, all names exist, and no lookup is made. `fresh=True` bypasses the cache.
+    value there, all names exist, and no lookup is made. `fresh=True` bypasses the cache. `is_paid=True` does so only
+    for names that the server does not check, such as nested fields.
     """
     gaps: set[bool] = set()
     for root in roots:
         for field in root.fields:
             if field.selection is not None:
                 found = fields_without_values(field.selection, data[root.key][field.key] if data else [])
-                gaps.update(is_nested and root.name == "Get" for is_nested in found)
+                if not _selects_only_uuid(field.selection):
+                    gaps.update(is_nested and root.name == "Get" for is_nested in found)
                 if not field.name[0].isupper():
                     gaps.add(True)
     if not gaps:
         return []
-    return (yield from _unknown_names(document, names, fresh=fresh, is_needed=True in gaps))
+    is_needed = True in gaps
+    return (yield from _unknown_names(document, names, fresh=fresh or (is_paid and is_needed), is_needed=is_needed))
+
+
+def _selects_only_uuid(selection: Selection) -> bool:
+    """Return True for `_additional { id }`, which every class has. Many lookups select it, and find nothing."""
+    names = [(field.name, [inner.name for inner in field.fields]) for field in selection.fields]
+    return names == [("_additional", ["id"])] and not selection.by_class
 
 
 class Translation:
     """A GraphQL document that is translated to gRPC messages. `answer()` sends them.
 
-    `is_paid` is True if a query calls a generative or reranker module, which may cost money.
+    `is_paid` is True if a query calls a generative or reranker module, which may cost money. `release` is the
+    server's version.
 
     The constructor raises `GraphQLRequiredError` for a clause that the gRPC API does not support. It raises
     `QueryTypeError` or `QueryValueError` for a document that the GraphQL API would reject as a whole.
@@ -154,10 +164,12 @@ class Translation:
         variables: Mapping[str, Any] | None = None,
         operation_name: str | None = None,
         tables: MessageTables = INSTALLED,
+        release: Release = (),
     ) -> None:
+        self._release = release
         self._document = document
         self._roots = selected_fields(document, variables or {}, operation_name, tables).of_any().fields
-        self._queries = {root.key: _translate(root) for root in self._roots}
+        self._queries = {root.key: _translate(root, release) for root in self._roots}
         queries = [query for root in self._queries.values() for query in root.values()]
         self._traits = self._find_traits(queries)
         self.is_paid = any(isinstance(query, GetTranslation) and query.is_paid for query in queries)
@@ -214,7 +226,7 @@ class Translation:
 
         If a query fails, or a selected field has no value, `names` checks the document for unknown names. A paid query
         is checked before it is sent, because an error afterwards would discard results that cost money. That check
-        bypasses the cache if the query takes several messages.
+        bypasses the cache if the query takes several messages, or selects nested fields.
 
         `arrays=True` returns vectors as numpy arrays.
         """
@@ -222,7 +234,7 @@ class Translation:
         errors: list[JsonObject] = []
         if self.is_paid:
             fresh = not self._traits.isdisjoint(_SENT_IN_SEVERAL_STEPS)
-            unknown = yield from check_names(self._document, self._roots, names, data, fresh=fresh)
+            unknown = yield from check_names(self._document, self._roots, names, data, fresh=fresh, is_paid=True)
             if unknown:
                 return {"errors": unknown}
         for root in self._roots:
@@ -255,7 +267,7 @@ class Translation:
                     raise query
                 if target := foreign_object(field):
                     by_vector = yield from by_vector_of(field, *target)
-                    query = _ROOTS[root.name](by_vector)
+                    query = _translate_class(root.name, by_vector, self._release)
                 answers[field.key] = yield from query.answer()
             except (QueryValueError, RefusedCall) as refused:
                 answers[field.key] = None
@@ -263,7 +275,11 @@ class Translation:
         return answers
 
 
-def _translate(root: SelectedField) -> dict[str, _Query]:
+def _translate_class(kind: str, field: SelectedField, release: Release) -> AggregateTranslation | GetTranslation:
+    return GetTranslation(field, release) if kind == "Get" else AggregateTranslation(field)
+
+
+def _translate(root: SelectedField, release: Release) -> dict[str, _Query]:
     """Translate the queries below a root field, and return them by key.
 
     A query with an invalid value is returned as its `QueryValueError`, so that the other queries can still be answered.
@@ -282,7 +298,7 @@ def _translate(root: SelectedField) -> dict[str, _Query]:
             check_query(root.name, field)
             try:
                 foreign_object(field)
-                queries[field.key] = _ROOTS[root.name](field)
+                queries[field.key] = _translate_class(root.name, field, release)
             except QueryValueError as error:
                 queries[field.key] = error
     return queries

@@ -1,4 +1,4 @@
-"""What a client remembers saves requests, and changes no answer."""
+"""What a client remembers saves requests, and changes no answer. Only a nested field is trusted for a minute."""
 
 from contextlib import suppress
 
@@ -46,6 +46,7 @@ class OldAndNewClient(RuleBasedStateMachine):
         self.old, self.other = self.proxy.client(retry=None), self.proxy.client()
         self.other.schema.create({"classes": [definition("Book"), definition("Song")]})
         self.texts = [f"{{ {query % 'Book'} }}"]
+        self.has_asked_for_isbn = False
 
     def schema(self, own):
         return (self.old if own else self.other).schema
@@ -54,6 +55,8 @@ class OldAndNewClient(RuleBasedStateMachine):
     def a_class_is_created_anew(self, name, own, nested, filled):
         self.schema(own).delete_class(name)
         self.schema(own).create_class(definition(name, nested))
+        if not own and nested != "isbn" and self.has_asked_for_isbn:
+            self.proxy.clock.sleep(60)
         if filled:
             self.other.data_object.create({"title": "Tides", "details": {nested: "1"}}, name, vector=[1, 0])
 
@@ -92,6 +95,7 @@ class OldAndNewClient(RuleBasedStateMachine):
     @invariant()
     def both_clients_answer_the_same(self):
         for text in self.texts:
+            self.has_asked_for_isbn |= "isbn" in text
             assert outcome(self.old, text) == outcome(self.proxy.client(retry=None), text)
 
     def teardown(self):

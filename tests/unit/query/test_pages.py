@@ -67,11 +67,11 @@ def test_a_page_out_of_uuid_order_is_the_only_request(server, selection, api):
 
 
 @pytest.mark.parametrize(("offset", "expected"), [(5, [10]), (6, [])], ids=["one row", "no row"])
-def test_a_page_in_uuid_order_is_checked_by_the_class_each_time(server, client, offset, expected):
+def test_a_page_in_uuid_order_is_checked_by_the_class_once_a_minute(server, client, offset, expected):
     page = even_page(client, offset=offset)
 
+    assert [sent_for(server, page.do)[1:] for _ in range(2)] == [[CLASS], []]
     assert numbers(page) == expected
-    assert sent_for(server, page.do)[1:] == [CLASS]
 
 
 @pytest.mark.parametrize("selection", ["n _additional { distance }", "n ... on Offer { _additional { distance } }"])
@@ -153,13 +153,30 @@ def test_a_range_sorted_by_another_property_is_sampled_once_a_minute(server, cli
 
 def test_a_slow_range_is_logged_once_and_then_never_sampled(server, client, monkeypatch, caplog):
     create(server, size=400)
-    server.answers["Aggregate"] = answer(200, {"data": {"Aggregate": {"Offer": [{"meta": {"count": 20_000}}]}}})
+    server.answers["offset:9999"] = answer(200, {"data": {"Get": {"Offer": [{"_additional": {"id": uid(1)}}]}}})
     monkeypatch.setattr(server_apis, "MEMORY_SECONDS", 0)
     page = from_ten(client, "rest")
 
     assert [samples_in(sent_for(server, page.do)) for _ in range(2)] == [1, 0]
     (line,) = caplog.messages
     assert "indexRangeFilters on n" in line
+
+
+@pytest.mark.parametrize(("operator", "counts"), [("Equal", 0), ("NotEqual", 1)])
+def test_only_a_negated_filter_is_counted_for_the_log(server, client, caplog, operator, counts):
+    query = client.query.get("Offer", "n").with_where(EVEN | {"operator": operator}).with_sort({"path": ["n"]})
+
+    assert counts_in(sent_for(server, query.do)) == counts
+    assert caplog.messages == []
+
+
+def test_the_look_up_for_the_log_is_one_request_if_it_finds_nothing(server):
+    query = server.client().query.get("Offer", "n").with_where(EVEN).with_sort({"path": ["n"]})
+    server.requests.clear()
+
+    query.do()
+
+    assert [request.target.rpartition("/")[2] for request in server.requests] == ["Offer", "Search", "Search"]
 
 
 def test_a_failed_sample_does_not_stop_the_workaround_for_a_sorted_range(server, client):

@@ -62,7 +62,11 @@ class IndexedProperty(NamedTuple):
         name = property_of(clause)
         if name is None or name in METADATA:
             return None
-        definition = yield from server.definition(name)
+        return cls.in_class(name, (yield from server.definition(name)))
+
+    @classmethod
+    def in_class(cls, name: str, definition: JsonObject) -> IndexedProperty | None:
+        """Return a property of a class definition, or None if the class has no int, number or date of this name."""
         settings = properties_by_name(definition).get(name)
         if settings is None or data_type_of(settings) not in VALUE_KEYS:
             return None
@@ -82,18 +86,17 @@ class IndexedProperty(NamedTuple):
         """
         return has_range_index(self.settings)
 
-    def with_value(self, server: LookUps) -> JsonObject | None:
+    def with_value(self, release: server_faults.Release) -> JsonObject | None:
         """Return a cheap filter for the objects that have a value, or None if no index supports such a filter.
 
         The filter may miss a few objects with a value, but never matches an object without one. Callers negate it to
         find the objects without a value, so the result is also None on a server whose negated filters match the old
         versions of updated objects (`OLD_VERSIONS`).
         """
-        if server.has(server_faults.OLD_VERSIONS):
+        if server_faults.OLD_VERSIONS.is_in(release):
             return None
         has_null_index = section(self.definition, "invertedIndexConfig").get("indexNullState")
-        # The null index has no entries for a property whose name starts with an underscore.
-        if has_null_index and not self.name.startswith("_"):
+        if has_null_index and not server_faults.harmed_by_underscore(self.name, release):
             return condition(self.name, "IsNull", valueBoolean=False)
         return has_any_value(self.name, self.data_type) if self.has_range_index else None
 
@@ -149,7 +152,7 @@ def up_to_end_of_page(request: ClassRequest, sorted_by: IndexedProperty, server:
 
     Return the request unchanged if no such filter can be built.
     """
-    with_value = sorted_by.with_value(server)
+    with_value = sorted_by.with_value(server.release)
     # In ascending order, the objects without a value come first.
     needs_nulls = not is_descending(request.keys[0]) and request.may_lack(sorted_by.name)
     if needs_nulls and with_value is None:
