@@ -60,7 +60,7 @@ def main() -> None:
     options = parser.parse_args()
     release = servers.newest_release(options.version)
     if release is None:
-        sys.exit(f"there is no binary of Weaviate {options.version}: CONTRIBUTING.md says how to get it")
+        sys.exit(f"there is no binary of Weaviate {options.version}: scripts/servers downloads it")
     with tempfile.TemporaryDirectory() as folder, ExitStack() as running:
         database = EmbeddedDB(servers.options(release, Path(folder), SETTINGS))
         running.callback(database.stop)

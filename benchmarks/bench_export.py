@@ -41,7 +41,7 @@ def main() -> None:
     """Start a server, fill it, and print a row for each way to read it."""
     release = servers.newest_release("1.39")
     if release is None:
-        sys.exit("there is no binary of Weaviate 1.39: CONTRIBUTING.md says how to get it")
+        sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
     (grpc_port,) = free_ports(1)
     with tempfile.TemporaryDirectory() as folder, ExitStack() as running:
         database = EmbeddedDB(replace(servers.options(release, Path(folder)), grpc_port=grpc_port))

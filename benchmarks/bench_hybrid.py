@@ -35,7 +35,7 @@ def main() -> None:
     options = parser.parse_args()
     release = servers.newest_release(options.version)
     if release is None:
-        sys.exit(f"there is no binary of Weaviate {options.version}: CONTRIBUTING.md says how to get it")
+        sys.exit(f"there is no binary of Weaviate {options.version}: scripts/servers downloads it")
     depths = [int(depth) for depth in options.depths.split(",")]
     works = [Work(page_name(depth), options.rounds, runs=max(1000 // depth, 1)) for depth in depths]
     table = Table(f"without GraphQL, hybrid pages of {options.objects:,} objects", ("ours", "v4"), works)

@@ -59,7 +59,7 @@ def main(pattern: str = "") -> None:
     """Print a table for each distance, with the works whose names match a pattern."""
     release = servers.newest_release("1.39")
     if release is None:
-        sys.exit("there is no binary of Weaviate 1.39: CONTRIBUTING.md says how to get it")
+        sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
     queries = [query for query in QUERIES if re.search(pattern, query.name)]
     table = Table(f"pages of {OFFERS:,} objects", ("ours", "v4"), (), sorts=True)
     with server(release, table) as (client, near):

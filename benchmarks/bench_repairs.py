@@ -129,7 +129,7 @@ def main() -> None:
     options = parser.parse_args()
     release = servers.newest_release(options.version)
     if release is None:
-        sys.exit(f"there is no binary of Weaviate {options.version}: CONTRIBUTING.md says how to get it")
+        sys.exit(f"there is no binary of Weaviate {options.version}: scripts/servers downloads it")
     warnings.simplefilter("ignore", UserWarning)  # the client warns of expensive sorts
     settings = {"PERSISTENCE_MEMTABLES_FLUSH_DIRTY_AFTER_SECONDS": str(FLUSH_SECONDS)}
     with tempfile.TemporaryDirectory() as folder, ExitStack() as running:

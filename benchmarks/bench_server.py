@@ -25,7 +25,6 @@ import tempfile
 import time
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, replace
-from datetime import UTC, datetime, timedelta
 from functools import partial
 from pathlib import Path
 from statistics import median
@@ -42,7 +41,6 @@ from weaviate.embedded.database import free_ports
 if TYPE_CHECKING:
     from collections.abc import Generator, Mapping, Sequence
 
-PRODUCTS = 30_000
 HEADER = ("", "client", "wall", "ratio", "CPU", "ratio")
 WITHOUT_SLOW_INDEXES = {
     "vectorizer": "none",
@@ -73,7 +71,7 @@ class Work:
 class Table:
     """Works for several clients. Ratios are to the last client. With a `round_trip` in milliseconds, they use TLS.
 
-    With `has_products`, the server also has two large classes to sort. With `has_reports`, it has one with long texts.
+    With `has_reports`, the server also has a class with long texts.
     With `sorts`, it flushes its memtables after two seconds, because a sort is slower until then.
     """
 
@@ -82,7 +80,6 @@ class Table:
     works: Sequence[Work]
     has_graphql: bool = False
     round_trip: int = 0
-    has_products: bool = False
     has_reports: bool = False
     sorts: bool = False
 
@@ -103,18 +100,6 @@ TABLES = (
             Work("import of 20,000 objects", 5, imports=20_000, warms_up=False),
             Work("20,000 objects added to a batch", 2, imports=20_000, warms_up=False),
         ),
-    ),
-    Table(
-        f"without GraphQL, sorting {PRODUCTS:,} objects",
-        ("ours", "v4"),
-        (
-            Work("10 rows, sorted", 15, 5),
-            Work("10 rows, sorted, with indexNullState", 15, 10),
-            Work("10 rows, sorted by a required property", 15, 10),
-            Work("10 rows, newest first", 15, 10),
-        ),
-        has_products=True,
-        sorts=True,
     ),
     Table(
         "with GraphQL",
@@ -146,7 +131,7 @@ def measure_table(table: Table) -> tuple[str, list[list[str]]]:
     """Measure the works of a table on a server of their own, and return the title and the rows."""
     release = servers.newest_release("1.39")
     if release is None:
-        sys.exit("there is no binary of Weaviate 1.39: CONTRIBUTING.md says how to get it")
+        sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
     with server(release, table) as (client, address), workers(table.clients, address) as clients:
         rows = [row for work in table.works for row in measure(work, clients, client)]
     return f"Weaviate {release} {table.title}, medians in milliseconds", rows
@@ -165,8 +150,6 @@ def server(release: str, table: Table) -> Generator[tuple[weaviate.Client, list[
         database.start()
         client = running.enter_context(weaviate.Client(database.url))
         fill(client)
-        if table.has_products:
-            fill_products(client)
         if table.has_reports:
             client.schema.create_class({"class": "Report", **WITHOUT_SLOW_INDEXES})
             fill_reports(client)
@@ -194,26 +177,6 @@ def fill(client: weaviate.Client) -> None:
             batch.add_data_object({"title": f"Article {number}", "number": number}, "Article", vector=vector)
         for number in range(NOTES):
             batch.add_data_object({"title": f"Note {number}", "number": number}, "Note")
-
-
-def fill_products(client: weaviate.Client) -> None:
-    """Store the objects to sort, in a class without an index for null and in one with it."""
-    types = {"title": "text", "number": "int", "added": "date"}
-    start = datetime(2020, 1, 1, tzinfo=UTC)
-    products = [
-        {"title": f"Product {number}", "number": number, "added": start + timedelta(minutes=minutes)}
-        for minutes, number in enumerate(random.sample(range(PRODUCTS), PRODUCTS))
-    ]
-    for name, has_null_index in (("Product", False), ("NullIndexed", True)):
-        client.schema.create_class(
-            {
-                "class": name,
-                "properties": [{"name": key, "dataType": [data_type]} for key, data_type in types.items()],
-                "invertedIndexConfig": {"indexNullState": has_null_index},
-            }
-        )
-        assert client.batch.import_objects(products, name, progress=False).stored == PRODUCTS
-    time.sleep(10)  # a sort is slower until the server has flushed its memtables
 
 
 def fill_reports(client: weaviate.Client) -> None:

@@ -28,7 +28,7 @@ def main() -> None:
     """Start a server, and print a row for each form."""
     release = servers.newest_release("1.39")
     if release is None:
-        sys.exit("there is no binary of Weaviate 1.39: CONTRIBUTING.md says how to get it")
+        sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
     with tempfile.TemporaryDirectory() as folder:
         forms = make_forms(Path(folder) / "rows.parquet")
         database = EmbeddedDB(servers.options(release, Path(folder) / "server"))

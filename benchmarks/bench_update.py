@@ -50,7 +50,7 @@ def main() -> None:
     """Start a server, and print a row for each client. A tenth of the objects shows whether memory grows."""
     release = servers.newest_release("1.39")
     if release is None:
-        sys.exit("there is no binary of Weaviate 1.39: CONTRIBUTING.md says how to get it")
+        sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
     tenth = OBJECTS // 10
     runs = [  # with the number of objects to update, and the size of a new class for them
         ("update_objects", Path(sys.executable), BY_FILTER, tenth, tenth),

@@ -2,7 +2,9 @@
 
     server_client.py CLIENT URL GRPC_PORT FOLDER...
 
-CLIENT is "v3" or "v4" for weaviate-client, and any other name for ours; "messages" and "graphql" must use that API.
+CLIENT is "v3" or "v4" for weaviate-client, and any other name for ours; "messages" and "graphql" must use that API,
+and "plain" has no workarounds.
+
 Packages are also imported from the folders. Reads lines like "20 10 rows" from the standard input, runs that work 20
 times, and prints the wall and CPU time of one run in milliseconds. Vectors, filters and offsets change with each query.
 With "answers" in place of the number, it prints the rows of all pages of that work as JSON.
@@ -136,23 +138,29 @@ def _check_page(objects: Sequence[object]) -> None:
 
 
 @cache
-def _product_class() -> Any:
-    """Return the typed class that `weaviate-codegen classes --required Product.number` would write."""
+def _offer_class() -> Any:
+    """Return the typed class that `weaviate-codegen classes --required Offer.price` would write."""
     wv = import_module("weaviate.classes")
-    properties = {"additional": wv.Additional(), "title": wv.Text("title"), "number": wv.Int("number", required=True)}
-    return type("Product", (wv.Model,), {"__collection__": "Product", **properties})
+    properties = {
+        "number": wv.Int("number"),
+        "title": wv.Text("title"),
+        "category": wv.Text("category"),
+        "price": wv.Number("price", required=True),
+    }
+    return type("Offer", (wv.Model,), {"__collection__": "Offer", "additional": wv.Additional(), **properties})
 
 
-def _first_typed_rows(client: Any) -> Any:
-    product = _product_class()
-    query = client.query.get(product, [product.title, product.number])
-    return query.with_sort(product.number.asc()).with_limit(10).do()
+def _cheapest_typed_offers(client: Any, offset: int, limit: int) -> Any:
+    offer = _offer_class()
+    return client.query.get(offer).with_sort(offer.price.asc()).with_offset(offset).with_limit(limit).do()
 
 
 def _ours(shared: Works, url: str, name: str) -> dict[str, Callable[[], object]]:
     weaviate = import_module("weaviate")
     api = {"messages": "search", "graphql": "graphql"}.get(name, "auto")
-    config = None if name == "v3" else weaviate.Config(query_api=api, raise_graphql_errors=True)
+    config = (
+        None if name == "v3" else weaviate.Config(query_api=api, repairs=name != "plain", raise_graphql_errors=True)
+    )
     client = weaviate.Client(url, additional_config=config)
     many = None if name == "v3" else shared.connected(weaviate.AsyncClient(url, additional_config=config))
 
@@ -168,9 +176,6 @@ def _ours(shared: Works, url: str, name: str) -> dict[str, Callable[[], object]]
 
     def filtered() -> Any:
         return rows(10).with_where({"path": ["number"], "operator": "GreaterThan", "valueInt": next(shared.numbers)})
-
-    def first_rows(class_name: str, name: str, order: str) -> Any:
-        return client.query.get(class_name, FIELDS).with_sort({"path": [name], "order": order}).with_limit(10).do()
 
     def import_objects() -> None:
         objects = ({"number": number, "vector": next(shared.vectors)} for number in range(20_000))
@@ -192,10 +197,6 @@ def _ours(shared: Works, url: str, name: str) -> dict[str, Callable[[], object]]
         "10 rows": lambda: rows(10).with_offset(next(shared.offsets)).do(),
         "10 rows, filtered": lambda: filtered().do(),
         "10 rows near a vector": lambda: near().do(),
-        "10 rows, sorted": lambda: first_rows("Product", "number", "asc"),
-        "10 rows, sorted, with indexNullState": lambda: first_rows("NullIndexed", "number", "asc"),
-        "10 rows, sorted by a required property": partial(_first_typed_rows, client),
-        "10 rows, newest first": lambda: first_rows("Product", "added", "desc"),
         "count": lambda: client.query.aggregate("Article").with_meta_count().do(),
         "1,000 rows": lambda: rows(1000).do(),
         "100 rows with vectors": lambda: rows(100).with_additional("vector").do(),
@@ -241,6 +242,12 @@ def _our_pages(client: Any) -> dict[str, Pages]:
         "a page of a price range, with indexRangeFilters": pages("RangeIndexed", where=cheap),
         "20 rows with references": pages("Offer", sellers),
         "200 rows with references": pages("Offer", sellers, size=200),
+        "cheapest first": pages("Offer", sort={"path": ["price"], "order": "asc"}),
+        "cheapest first, with indexRangeFilters": pages("Offer", sort={"path": ["indexedPrice"], "order": "asc"}),
+        "cheapest first, by a required property": Pages(
+            partial(_cheapest_typed_offers, client), lambda row: [row.number]
+        ),
+        "newest first": pages("Offer", sort={"path": ["added"], "order": "desc"}),
     }
 
 
@@ -288,7 +295,6 @@ def _version_4(shared: Works, url: str, grpc_port: int) -> dict[str, Callable[[]
     client = connect()
     many = shared.connected(weaviate.use_async_with_custom(*address, **options)).collections.use("Article")
     articles, imported, notes = map(client.collections.use, ("Article", "Imported", "Note"))
-    products, null_indexed = map(client.collections.use, ("Product", "NullIndexed"))
     tickets = client.collections.use("Ticket")
     by_property = classes.query.Filter.by_property
 
@@ -297,10 +303,6 @@ def _version_4(shared: Works, url: str, grpc_port: int) -> dict[str, Callable[[]
 
     def near(collection: Any = articles) -> Any:
         return collection.query.near_vector(next(shared.vectors), limit=10, return_properties=FIELDS)
-
-    def first_rows(collection: Any, name: str, *, ascending: bool) -> Any:
-        sort = classes.query.Sort.by_property(name, ascending=ascending)
-        return collection.query.fetch_objects(limit=10, sort=sort, return_properties=FIELDS)
 
     def import_objects() -> None:
         for start in range(0, 20_000, BATCH_SIZE):
@@ -318,10 +320,6 @@ def _version_4(shared: Works, url: str, grpc_port: int) -> dict[str, Callable[[]
         "10 rows": lambda: rows(10, offset=next(shared.offsets)),
         "10 rows, filtered": lambda: rows(10, filters=by_property("number").greater_than(next(shared.numbers))),
         "10 rows near a vector": near,
-        "10 rows, sorted": lambda: first_rows(products, "number", ascending=True),
-        "10 rows, sorted, with indexNullState": lambda: first_rows(null_indexed, "number", ascending=True),
-        "10 rows, sorted by a required property": lambda: first_rows(products, "number", ascending=True),
-        "10 rows, newest first": lambda: first_rows(products, "added", ascending=False),
         "count": lambda: articles.aggregate.over_all(total_count=True),
         "1,000 rows": lambda: rows(1000),
         "1,000 rows with vectors": lambda: rows(1000, include_vector=True),
@@ -358,6 +356,10 @@ def _pages_of_version_4(client: Any) -> dict[str, Pages]:
         "a page of a price range, with indexRangeFilters": pages("RangeIndexed", filters=cheap),
         "20 rows with references": pages("Offer", return_references=sellers),
         "200 rows with references": pages("Offer", return_references=sellers, size=200),
+        "cheapest first": pages("Offer", sort=query.Sort.by_property("price")),
+        "cheapest first, with indexRangeFilters": pages("Offer", sort=query.Sort.by_property("indexedPrice")),
+        "cheapest first, by a required property": pages("Offer", sort=query.Sort.by_property("price")),
+        "newest first": pages("Offer", sort=query.Sort.by_property("added", ascending=False)),
     }
 
 

@@ -71,7 +71,12 @@ def test_a_wrong_answer_of_version_4_at_any_distance_is_marked():
 
 
 @pytest.mark.parametrize(
-    ("name", "row"), [("hybrid", "a page at depth 100"), ("distant", "100 searches at once, 200 ms away")]
+    ("name", "row"),
+    [
+        ("hybrid", "a page at depth 100"),
+        ("distant", "100 searches at once, 200 ms away"),
+        ("sorts", "300,000 objects, cheapest first"),
+    ],
 )
 def test_the_times_are_those_of_the_recorded_run(name, row):
     run = json.loads((recorded_runs.ROOT / f"benchmarks/results/{name}.json").read_text())
