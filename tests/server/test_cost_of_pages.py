@@ -8,7 +8,9 @@ import pytest
 
 import weaviate
 from tests.support import local_mode
-from tests.support.definitions import typed
+from tests.support.definitions import rows, typed
+from tests.support.pages import blocks
+from tests.support.paths import ROOT
 from tests.support.stand_ins import DisguisedLocalMode
 from weaviate import classes as wv
 from weaviate.util import generate_uuid5
@@ -143,3 +145,22 @@ def test_a_real_server_takes_the_same_requests(client, place, caplog):
         assert requests_of_pages(client, place, caplog) == expected(place)
     finally:
         client.schema.delete_class("PagedItem")
+
+
+@pytest.mark.since("1.39")
+@pytest.mark.not_for(*local_mode.BACK_ENDS, reason="the tests of the manual run its lines there")
+def test_the_index_that_the_manual_adds_serves_the_next_sort(client, make_class, caplog):
+    name = make_class(*typed(title="text", price="number"))
+    client.batch.import_objects([{"title": "Lamp", "price": price} for price in (3.5, None, 1.5)], name)
+    cheapest = client.query.get(name, ["title", "price"]).with_sort({"path": ["price"], "order": "asc"})
+    before = rows(cheapest)
+    (lines,) = (code for _, code in blocks(ROOT / "docs/reference/server-faults.md") if "schema.apply" in code[-1])
+
+    exec("\n".join(lines[-2:]).replace("Offer", name), {"client": client})
+
+    caplog.set_level(logging.DEBUG, "weaviate")
+    try:
+        assert rows(cheapest) == before
+        assert "operator:Not" in caplog.text  # the count of the objects that the index lacks
+    finally:
+        client.schema.delete_class(name)
