@@ -20,6 +20,10 @@ client.query.get(name(), "title").with_near_text({"concepts": [ask()], "max_dist
 ## method and keyword
 client.query.get("Article", "title").with_limt(3).do()  # ! did you mean 'with_limit'
 client.query.get("Article", "title").with_generate(single_promt="x").do()  # ! single_promt
+## methods that only typed queries have
+client.query.get("Article", "title").first()  # ! has no method first: use do
+client.query.get(class_name="Article", properties="title").with_limit(3).count()  # ! has no method count
+client.query.aggregate(name()).with_meta_count().count()  # ! has no method count
 ## no tenant
 client.query.get("Note", "text").do()  # ! multi-tenant
 ## nothing selected
@@ -217,6 +221,8 @@ client.query.get("Article", "title").with_where({"path": "title", "operator": "C
 ## a file that is not opened
 client.query.get("Article", "title").with_near_image({"image": "missing.png"}).do()
 ## typed classes
+client.query.get(Article, [Article.title]).first().to_dict()
+client.query.get(Article).with_limit(3).count()
 client.query.get(Article).with_where(Article.year > 2020).into(Hit).do()
 client.query.aggregate(Article).with_fields(Article.year.mean, Article.year.sum).do()
 ## the types of a newer server

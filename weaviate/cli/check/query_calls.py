@@ -16,7 +16,10 @@ if TYPE_CHECKING:
     from weaviate.cli.check.known_values import Trace
     from weaviate.cli.check.project_files import ParsedFile
 
-SENDS = frozenset({"ast", "build", "do"})
+TYPED_SENDS = frozenset({"count", "first"})
+"""The methods that send only a query for the objects of a typed class."""
+
+SENDS = frozenset({"ast", "build", "do", *TYPED_SENDS})
 """The methods that end a query."""
 
 MAY_HAVE_QUERY = re.compile(r"query[\s\\)]*\.\s*(?:get|aggregate|multi_get|raw)\b|delete_objects")

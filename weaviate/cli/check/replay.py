@@ -18,7 +18,7 @@ from weaviate._query.class_request import merged_roots
 from weaviate._query.search_depth import depth_searches
 from weaviate.cli.check.bounds import spend
 from weaviate.cli.check.known_values import BuilderCall, Trace, computed, is_known, is_unknown
-from weaviate.cli.check.query_calls import SENDS
+from weaviate.cli.check.query_calls import SENDS, TYPED_SENDS
 from weaviate.cli.check.query_rules import CURSOR_CONFLICT, cursor_errors, missing_name, name_errors
 from weaviate.cli.check.stand_ins import ABOUT_STAND_IN, NoStandInError, StandIns
 from weaviate.exceptions import GraphQLRequiredError, QueryAttributeError, WeaviateBaseError
@@ -136,6 +136,22 @@ _STARTS: dict[str, Callable[..., Any]] = {
 }
 
 
+def class_argument(start: BuilderCall) -> Any:
+    """Return the class that the first call of a query names."""
+    return start.args[0] if start.args else start.keywords.get("class_name")
+
+
+def _misplaced_sends(start: BuilderCall, steps: Sequence[BuilderCall]) -> list[Problem]:
+    """Report `first` and `count` on a query that lacks them."""
+    if start.name == "get" and is_unknown(class_argument(start)):  # a computed class may be a typed one
+        return []
+    return [
+        Problem(step, f"this query has no method {step.name}: use do(), or a typed class as in query.get(Article)")
+        for step in steps
+        if step.name in TYPED_SENDS
+    ]
+
+
 def replay_with_default(trace: Trace, judge: Judge, project: Project) -> Replay:
     """Replay a query. For a class name such as `os.getenv("INDEX", "Note")`, check it against the default class.
 
@@ -147,7 +163,7 @@ def replay_with_default(trace: Trace, judge: Judge, project: Project) -> Replay:
     class does not support.
     """
     start = trace.steps[0]
-    given = start.args[0] if start.args else start.keywords.get("class_name")
+    given = class_argument(start)
     default, classes = getattr(given, "default", None), judge.classes.definitions if judge.classes else {}
     if not default or start.name == "raw" or class_name_of(default) not in classes:
         return Replay(trace, judge)
@@ -174,6 +190,7 @@ def for_typed_class(trace: Trace, name: str) -> Trace:
     start, *clauses = trace.steps
     steps = [_without_typed_tuple(step) for step in clauses]
     if start.name == "get":
+        steps = [replace(step, name="do") if step.name in TYPED_SENDS else step for step in steps]
         return Trace([BuilderCall("get", [name, computed()], {}, start.place), *steps])
     return Trace(
         [BuilderCall("aggregate", [name], {}, start.place), BuilderCall("with_fields", [computed()], {}), *steps]
@@ -205,6 +222,7 @@ class Replay:
         self.builder: Any = None
         self._judge, self._numbers, self._hides_syntax = judge, count(1), False
         start, *steps = trace.steps
+        self.problems += _misplaced_sends(start, steps)
         if start.name == "multi_get":
             self._replay_several(start)
             return

@@ -13,7 +13,7 @@ from weaviate._query.staged_query import INVALID_QUERY
 from weaviate._query.workarounds.sorts import AscendingSort
 from weaviate.cli.check.known_values import BuilderCall, Trace, is_known
 from weaviate.cli.check.query_calls import SENDS
-from weaviate.cli.check.replay import replay_with_default
+from weaviate.cli.check.replay import class_argument, replay_with_default
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -62,8 +62,7 @@ class SlowSorts:
         source, call = way.goal.source, way.goal.call
         start, *clauses = trace.steps
         if start.name == "get":
-            given = start.args[0] if start.args else start.keywords.get("class_name")
-            class_name = self._models.typed_class_name(source, call) or given
+            class_name = self._models.typed_class_name(source, call) or class_argument(start)
             start = replace(start, args=[class_name, "__typename"], keywords={})
             clauses = self._untyped(_until_sent(clauses))
         if not all(is_known([step.args, step.keywords]) for step in clauses if step.name == "with_sort"):
@@ -120,10 +119,11 @@ def _until_sent(clauses: Sequence[BuilderCall]) -> list[BuilderCall]:
     """Return the calls that matter for a sort, up to the first call that fetches rows."""
     kept: list[BuilderCall] = []
     for step in clauses:
-        if step.name in {*SENDS, "first"}:
+        if step.name in _WITHOUT_EFFECT:
+            continue
+        if step.name in SENDS:
             return [*kept, BuilderCall("do", [], {})]
-        if step.name not in _WITHOUT_EFFECT:
-            kept.append(step)
+        kept.append(step)
     return kept
 
 
