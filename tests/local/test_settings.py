@@ -234,3 +234,14 @@ def test_settings_of_newer_servers_are_taken():
         assert rows(client.query.get("A", ["n"]).with_near_vector([[1, 0]], target="words")) == [{"n": 1}]
         with pytest.raises(weaviate.UnexpectedStatusCodeException, match="no vector named 'dropped'"):
             client.data_object.create({}, "A", vector={"dropped": [1, 0]})
+
+
+@pytest.mark.parametrize(
+    "module", ["generative-digitalocean", "generative-meta", "reranker-openai", "reranker-typesafeai"]
+)
+def test_a_class_can_name_a_module_of_a_newer_server(module):
+    client = weaviate.Client(":memory:")
+
+    client.schema.create_class({"class": "Article", "moduleConfig": {module: {"model": "small"}}, **named()})
+
+    assert client.schema.get("Article")["moduleConfig"][module] == {"model": "small"}

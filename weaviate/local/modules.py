@@ -14,15 +14,15 @@ if TYPE_CHECKING:
 
 # https://github.com/weaviate/weaviate/tree/v1.39.0/modules, with former names. Only local mode has "local".
 PROVIDERS = {
-    "generative": "anthropic anyscale aws cohere contextualai databricks deepseek dummy friendliai google mistral"
-    " nvidia octoai ollama openai palm xai",
+    "generative": "anthropic anyscale aws cohere contextualai databricks deepseek digitalocean dummy friendliai google"
+    " meta mistral nvidia octoai ollama openai palm xai",
     "img2vec": "neural",
     "multi2multivec": "jinaai weaviate",
     "multi2vec": "aws bind clip cohere dummy google jinaai nvidia palm twelvelabs voyageai",
     "ner": "transformers",
     "qna": "openai transformers",
     "ref2vec": "centroid",
-    "reranker": "cohere contextualai dummy jinaai local nvidia transformers voyageai",
+    "reranker": "cohere contextualai dummy jinaai local nvidia openai transformers typesafeai voyageai",
     "sum": "transformers",
     "text": "spellcheck",
     "text2colbert": "jinaai",
