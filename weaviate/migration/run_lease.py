@@ -18,15 +18,13 @@ from uuid import uuid4
 from weaviate._core.marks import CHECKPOINT_UUID
 from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
-from weaviate._server.error_texts import is_uuid_taken
 from weaviate._server.objects import get_object
-from weaviate.connect import operations
 from weaviate.connect.flow import Blocking, Detached, Pause
-from weaviate.connect.operations import expect_success
 from weaviate.connect.retry import RetryPolicy
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.migration.checkpoints import (
     checkpoint_class,
+    create_record,
     has_checkpoint_class,
     read_record,
     write_record,
@@ -106,10 +104,7 @@ class RunLease:
         if not self._is_shared:
             return
         self._held |= {name}
-        body = {"class": checkpoint_class(name), "id": _HEARTBEAT_UUID, "properties": {"state": self.owner}}
-        response = yield operations.objects_create.build(body=body)
-        if not is_uuid_taken(response.text, _HEARTBEAT_UUID):
-            expect_success(response, f"Write the state to {checkpoint_class(name)}")
+        yield from create_record(name, {"state": self.owner}, _HEARTBEAT_UUID)
 
     def kept_during(self, work: Steps[T]) -> Steps[T]:
         """Run `work` with a heartbeat, then release the checkpoints that are left.
