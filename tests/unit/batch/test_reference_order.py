@@ -1,10 +1,13 @@
 """An import keeps the order of the references that it adds after their object."""
 
+import json
 import threading
 from itertools import count
 
+import pytest
+
 import weaviate
-from tests.support.stand_ins import URL, ScriptedLocalMode
+from tests.support.stand_ins import URL, ScriptedLocalMode, answer
 from weaviate.util import generate_uuid5
 
 PAPER = {"class": "Paper", "vectorizer": "none", "properties": [{"name": "cites", "dataType": ["Paper"]}]}
@@ -48,3 +51,27 @@ def test_a_request_ends_between_two_lists_so_that_workers_need_not_wait_for_each
 
     sizes = [request.content.count(b'"from"') for request in server.requests if "/batch/references" in request.target]
     assert sizes == [3, 3, 3, 3]
+
+
+@pytest.mark.parametrize(
+    ("reason", "stored"), [("invalid cref: determine shard: tenant not found", 2), ("invalid cref: no beacon", 0)]
+)
+@pytest.mark.filterwarnings("ignore:2 of 2 objects were not stored")
+def test_rows_whose_references_were_checked_before_their_tenant_was_created_are_sent_again(reason, stored):
+    first, second = map(generate_uuid5, range(2))
+    batches = count()
+
+    def refuse_the_first_batch(request, send):
+        if "/batch/objects" not in request.target or next(batches):
+            return send(request)
+        result = {"status": "FAILED", "errors": {"error": [{"message": reason}]}}
+        return answer(200, [item | {"result": result} for item in json.loads(request.content)["objects"]])
+
+    with weaviate.Client(URL, transport=ScriptedLocalMode(refuse_the_first_batch)) as client:
+        client.schema.create_class(PAPER | {"multiTenancyConfig": {"enabled": True}})
+        client.schema.add_class_tenants("Paper", ["ada"])
+        rows = [{"id": first, "cites": [second]}, {"id": second, "cites": [first]}]
+        client.batch.import_objects(rows, "Paper", tenant="ada")
+        papers = list(client.data_object.iterate("Paper", tenant="ada"))
+
+    assert [len(paper["properties"]["cites"]) for paper in papers] == [1] * stored
