@@ -1,6 +1,7 @@
 """Tenants on servers: made, switched, read, removed, and objects that belong to one."""
 
 from collections import UserString
+from enum import Enum, StrEnum
 from uuid import uuid4
 
 import pytest
@@ -164,6 +165,24 @@ def test_a_uuid_names_the_tenant_of_writes_and_reads(client, shared):
     data.delete(second, shared, tenant=user)
     assert not data.exists(second, shared, tenant=user)
     assert client.query.get(shared, ["title"]).with_tenant(user).do()["data"]["Get"][shared] == [{"title": "coffee"}]
+
+
+def test_an_enum_of_texts_is_a_list_of_tenants(client, shared):
+    client.schema.add_class_tenants(shared, StrEnum("Region", ["EAST", "WEST"]))
+
+    assert statuses(client, shared) == {"east": HOT, "west": HOT}
+
+
+def test_a_member_of_a_plain_enum_names_the_tenant_of_a_batch(client, shared):
+    east = Enum("Region", {"EAST": "east"}).EAST
+    client.schema.property.create(shared, {"name": "next", "dataType": [shared]})
+    client.schema.add_class_tenants(shared, ["east"])
+
+    with client.batch as batch:
+        uuid = batch.add_data_object({"title": "salt"}, shared, tenant=east)
+        batch.add_reference(uuid, shared, "next", uuid, shared, tenant=east)
+
+    assert len(client.data_object.get_by_id(uuid, class_name=shared, tenant="east")["properties"]["next"]) == 1
 
 
 def test_a_text_is_no_list_of_tenants(client, shared):

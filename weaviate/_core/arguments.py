@@ -8,6 +8,7 @@ import os
 import re
 import uuid as uuid_lib
 from collections.abc import Mapping
+from enum import Enum
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, TypeVar, cast, get_args, overload
 
@@ -143,9 +144,16 @@ def property_name_of(name: str) -> str:
 def tenant_name_of(tenant: UUID) -> str: ...
 @overload
 def tenant_name_of(tenant: None) -> None: ...
-def tenant_name_of(tenant: UUID | None) -> str | None:
-    """Return the name of a tenant. A `uuid.UUID` stands for its text, and any other value stays as it is."""
-    return str(tenant) if isinstance(tenant, uuid_lib.UUID) else tenant
+def tenant_name_of(tenant: UUID | Enum | None) -> str | None:
+    """Return the name of a tenant. A `uuid.UUID` stands for its text, and a member of an `Enum` for its value.
+
+    Any other value stays as it is.
+    """
+    if tenant is None or isinstance(tenant, str):
+        return tenant
+    if isinstance(tenant, Enum):
+        return tenant_name_of(cast("UUID", tenant.value))
+    return str(tenant) if isinstance(tenant, uuid_lib.UUID) else tenant  # pyright: ignore[reportUnnecessaryIsInstance]
 
 
 def get_valid_uuid(uuid: UUID) -> str:
