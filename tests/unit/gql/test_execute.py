@@ -296,6 +296,18 @@ class TestGqlSessions:
         with client.graphql.session() as session, pytest.raises(TransportQueryError, match="no such class"):
             session.execute(gql("{ Get { C { p } } }"))
 
+    def test_an_error_can_be_read_by_key_and_by_attribute(self):
+        sent = {"message": "no such class", "path": ["Get"], "locations": [{"line": 1, "column": 3}]}
+        client, _ = client_of(httpx.Response(200, json={"errors": [sent]}))
+
+        with client.graphql.session() as session, pytest.raises(TransportQueryError) as caught:
+            session.execute(gql("{ Get { C { p } } }"))
+
+        (error,) = caught.value.errors
+        assert {key: error[key] for key in sent} == sent
+        assert ("path" in error, "extensions" in error, error.get("extensions", {})) == (True, False, {})
+        assert (error.message, error) == ("no such class", GraphQLError("no such class", path=["Get"]))
+
     def test_an_error_status_raises_as_in_do(self):
         client, _ = client_of(NO_GRAPHQL)
 
