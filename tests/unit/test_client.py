@@ -92,6 +92,8 @@ def test_the_arguments_have_v3_s_order_and_defaults():
         ({"additional_config": {"retry": None}}, TypeError, "additional_config must be Config, dict was given"),
         ({"additional_config": 0}, TypeError, "additional_config"),
         ({"transport": object()}, TypeError, "transport must be"),
+        ({"transport": httpx2.AsyncBaseTransport()}, TypeError, "transport must be blocking.*AsyncClient"),
+        ({"timeout_config": httpx.Timeout(5)}, TypeError, r"a number or a pair \(connect, read\), Timeout"),
         ({"transport": "http"}, TypeError, "transport must be"),
         ({"transport": httpx2.Client()}, TypeError, "an httpx client was given"),
     ],

@@ -106,6 +106,14 @@ class _UserTransport:
 class UserTransport(_UserTransport):
     """Sends requests through a transport of httpx2 or httpx, which manages its own connections."""
 
+    def __init__(self, transport: Any, url: ServerUrl, max_response_bytes: int = 2**30) -> None:
+        super().__init__(transport, url, max_response_bytes)
+        if not hasattr(transport, "handle_request"):
+            raise TypeError(
+                f"transport must be blocking, such as httpx2.HTTPTransport(), {type_name(transport)} was given: "
+                "an asynchronous transport needs AsyncClient"
+            )
+
     def send(self, request: Request, deadline: Deadline) -> Response:
         """Send a request and return its response, whatever the status."""
         body = None
