@@ -73,6 +73,7 @@ def test_values_are_kept(books, name, content, options, values):
         ("a.json", json.dumps(PAGE), {"rows_key": "rows"}, "no key 'rows', it has total, data"),
         ("a.json", '{"ids": ["a", "b"], "documents": ["c", "d"]}', {}, "the values of each column"),
         ("a.json", '{"v": {"0": "a", "1": "b"}}', {}, 'orient="records"'),
+        ("a.json", '{"17": {"authors": [{"name": "Ann"}]}}', {}, "a row under each key"),
         ("a.json", '[{"v": 1}]\nand more', {}, "line 2 can't be read"),
         ("a.json", '[{"v": 1},', {}, "line 1 can't be read"),
         ("a.csv", "v\n1\n", {"date_order": "ymd"}, "must be dmy or mdy"),
@@ -83,6 +84,17 @@ def test_an_unclear_file_stops_before_the_first_row(books, name, content, option
         books.load(books.file(name, content), **options)
 
     assert not books.client.schema.exists("Book")
+
+
+@pytest.mark.parametrize(
+    ("count", "options", "warns"), [(10, {}, True), (9, {}, False), (10, {"rows_key": "."}, False)]
+)
+def test_rows_under_their_ids_are_one_object_with_a_warning(books, caplog, count, options, warns):
+    rows = {f"doc{number}": {"v": number} for number in range(count)}
+
+    result = books.load(books.file("a.json", json.dumps(rows)), **options)
+
+    assert (result.stored, "a row under each key. Save a list of rows" in caplog.text) == (1, warns)
 
 
 @pytest.mark.parametrize(
