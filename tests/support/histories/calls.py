@@ -51,6 +51,7 @@ class Call:
     rounds: list[list[Write]]
     sleep: float
 
+    added: list[Write] = field(default_factory=list)  # to a block, which an error can end early
     timed_out: list[Write] = field(default_factory=list)
     busy: list[tuple[float, float]] = field(default_factory=list)  # the times of its start, writes, sleeps and end
     failed: list[Write] = field(default_factory=list)

@@ -155,6 +155,7 @@ class _Programs:
                 else:
                     added = batch.add_reference(write.uuid, self._name, "links", write.value, "Target", call.tenant)
                 await _done(added)
+                call.added.append(write)
             await _done(batch.flush())
             call.busy.append((self._time.now, self._time.now + call.sleep))
             await self._time.sleep(call.sleep)

@@ -22,7 +22,8 @@ class Fault(Enum):
     BACK = "a repeated item brought back what was deleted"
     NO_EVIDENCE = "an acknowledged item was sent again, although the server did not hold the object that timed out"
     WAIT = "a call waited beyond its settings, or for a timeout of another call"
-    FALSE_ALARM = "an acknowledged object was reported as failed"
+    FALSE_ALARM = "an acknowledged object, or a reference that is stored once, was reported as failed"
+    NOT_STORED = "an item counts as stored, but the server never had it"
     LOST = "a late request undid or doubled an item of its own block or import, which did not report that"
     NOT_LOGGED = "neither a failure nor the log names an object whose write timed out"
 
@@ -200,7 +201,36 @@ def _reports(outcome):
         for write in call.failed:
             # An item whose second send has failed was overwritten, and an error fails the whole call.
             if write.is_acknowledged and write.repeated_at is None and call.failed != call.writes:
-                yield Limit.REFERENCE_REPORTED if write.kind == "link" else Fault.FALSE_ALARM
+                is_damaged = write.kind == "link" and _was_missing_or_doubled(outcome, write)
+                yield Limit.REFERENCE_REPORTED if is_damaged else Fault.FALSE_ALARM
+        items = {"block": call.added, "single": []}.get(call.kind, call.writes)
+        if not all(_is_accounted_for(outcome, write, items[number:]) for number, write in enumerate(items, 1)):
+            yield Fault.NOT_STORED
+
+
+def _states(outcome, place, start, end):
+    """Return the values that an object had from one time to another."""
+    landings = [landing for landing in outcome.landings if landing.write.place == place and landing.time <= end]
+    earlier = sum(landing.time <= start for landing in landings)
+    return [_Object(place, landings[:number]).values for number in range(earlier, len(landings) + 1)]
+
+
+def _was_missing_or_doubled(outcome, link):
+    stored_at = min(landing.time for landing in outcome.landings if landing.write is link)
+    states = _states(outcome, link.place, stored_at, max(link.call.busy)[1])
+    return any(values.get(link.value) != 1 for values in states)
+
+
+def _is_accounted_for(outcome, write, later):
+    """Return True if a write was reported as failed, was replaced by a later one, or was stored during its call."""
+    call = write.call
+    is_replaced = write.kind != "link" and any((each.kind, each.uuid) == (write.kind, write.uuid) for each in later)
+    if write in call.failed or is_replaced or write.is_acknowledged:
+        return True
+    states = _states(outcome, write.place, min(call.busy)[0], max(call.busy)[1])
+    if write.kind == "link":
+        return any(write.value in values for values in states)
+    return any(values.get("value") == write.value for values in states)
 
 
 def _waits(history):

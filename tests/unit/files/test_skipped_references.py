@@ -127,3 +127,12 @@ def test_a_check_that_fails_is_logged_and_the_import_goes_on(caplog):
 
     assert (result.skipped, result.stored) == (2, 1)
     assert "may lack their references, which could not be read" in caplog.text
+
+
+def test_it_warns_in_a_tenant():
+    client = weaviate.Client(":memory:")
+    client.schema.create_class(PAGE | {"multiTenancyConfig": {"enabled": True, "autoTenantCreation": True}})
+    client.batch.import_objects(rows_with(), "Page", tenant="ada")
+
+    with pytest.warns(UserWarning, match=f"Skipped objects of Page lack references.*{CHILD}"):
+        client.batch.import_objects(rows_with(ROOT), "Page", tenant="ada", if_exists="skip")
