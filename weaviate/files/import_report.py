@@ -43,7 +43,7 @@ class Note:
         prefix = "--no-" if self.value is False else "--"
         flag = prefix + self.option.replace("_", "-")
         if is_mapping(self.value):
-            pairs = self.value.items()
+            pairs = [(old, "" if new is None else new) for old, new in self.value.items()]
             flags = [f"{flag} {shlex.quote(f'{old}={new}')}" for old, new in pairs]
         else:
             value = _as_text(self.value)

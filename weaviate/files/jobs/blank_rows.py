@@ -74,10 +74,11 @@ class BlankRows:
 
     def _changes_of(self, typed: Model, read: ReadPart) -> JsonObject:
         """Return what an update writes of a typed object, which is not read as a row. An upsert may write all of it."""
-        from weaviate.classes.record import changes_of, payload_of
+        from weaviate.classes.record import payload_of
+        from weaviate.classes.record_writes import unsaved_values
 
         is_null = read.destination.plan.edits.is_null
         with suppress(*ROW_ERRORS):  # the update reports the object as failed
-            values = payload_of(typed) if self._request.creates else changes_of(typed)[0]
+            values = payload_of(typed) if self._request.creates else unsaved_values(typed)
             return {name: value for name, value in values.items() if not is_null(value)}
         return {}
