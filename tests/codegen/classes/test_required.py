@@ -47,6 +47,25 @@ def test_a_property_is_named_as_on_the_server_or_in_python(generate, name, optio
         load().Article(word_count=None)
 
 
+def test_a_star_has_exceptions_in_any_order_and_the_module_remembers_them(generate):
+    generate("!Article.word_count", "Article.*", "Article.details.*", "!Article.details.price")
+
+    assert generate(options=["--check"]) == 0
+    assert is_required("Article.title")
+    assert is_required("ArticleDetails.isbn")
+    assert not is_required("Article.word_count")
+    assert not is_required("ArticleDetails.price")
+
+
+def test_a_remembered_exception_ends_with_its_property(generate):
+    generate("Article.*", "!Article.wordCount", "!Article.tags")
+    Path("renamed.json").write_text(LIBRARY.read_text().replace("wordCount", "words"))
+
+    assert generate(options=["--schema=renamed.json"]) == 0
+    assert is_required("Article.words")
+    assert not is_required("Article.tags")
+
+
 def test_a_star_leaves_out_references_nested_properties_and_other_classes(generate):
     generate("Article.*")
     made = load()
@@ -67,6 +86,9 @@ def test_a_star_leaves_out_references_nested_properties_and_other_classes(genera
         ("Article.details.zzz", "Article.details has no property 'zzz': it has "),
         ("Article.title.*", "Article.title is not a nested object"),
         ("Article.hasAuthors", "a cross-reference can't be required"),
+        ("!Article.title", "an exception needs Article.* in the same list"),
+        ("!Article.titel", "Article has no property 'titel', did you mean 'title'?"),
+        ("!Article.*", "an exception names one property"),
     ],
 )
 def test_a_wrong_name_is_an_error_and_writes_nothing(generate, capsys, name, message):
