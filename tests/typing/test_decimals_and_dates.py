@@ -30,7 +30,7 @@ FORMS = {"lenient": ["--client"], "strict": ["--strict"], "stubbed": ["--strict"
 PROGRAM = """\
 from datetime import date, datetime, timedelta
 from decimal import Decimal
-from typing import assert_type
+from typing import Any, assert_type
 import numpy as np
 from {}_shop import Product, TypedClient
 client, price, day = TypedClient(), Decimal("19.99"), date.today()
@@ -58,6 +58,14 @@ query.with_boost({{"conditions": [{{"timeDecay": {{"property": Product.day, "sca
 query.with_boost({{"conditions": [{{"timeDecay": {{"property": "day", "scale": "7d", "offset": week}}}}]}})
 query.with_boost({{"conditions": [{{"numericDecay": {{"property": Product.price, "origin": 1, "scale": 2}}}}]}})
 query.with_boost({{"conditions": [{{"propertyValue": {{"property": Product.cents}}}}]}})
+def add_filters(values: list[Any], name: str) -> None:
+    for field, value in [(Product.cents, values[0]), (Product.day, values[1]), (Product.sold, values[2])]:
+        query.and_where(field == value)
+    query.and_where({{"cents": Product.cents, "price": Product.price}}[name] == 0)
+    query.with_sort(({{"sold": Product.sold}}.get(name) or Product.cents).asc())
+query.with_where(Product.sold and Product.cents > 1)  # mistake
+query.with_where(Product.tags and Product.cents > 1)  # mistake
+query.with_where(Product.cents == "1")  # mistake
 Product(cents=np.float32(0.5))  # mistake
 Product(sold=np.int64(1))  # mistake
 Product(price=scores)  # mistake

@@ -166,6 +166,11 @@ def get_valid_uuid(uuid: UUID) -> str:
         return uuid
     if isinstance(uuid, uuid_lib.UUID):
         return str(uuid)
+    if isinstance(given := cast("object", uuid), type):
+        raise TypeError(
+            f"uuid must be str or UUID, the class {given.__name__} was given: "
+            f"the uuid comes first, as in get_by_id(uuid, class_name={given.__name__})"
+        )
     if CANONICAL_UUID.fullmatch(check_type(uuid, (str, uuid_lib.UUID), "uuid")):
         return uuid
     try:
