@@ -142,6 +142,7 @@ class Store:
         hits = await client.query.get(Ticket).with_limit(2).do()
         [Patch.model_validate(hit, from_attributes=True) for hit in hits]  # ! Patch.assignee is always None
         Card.model_validate(hits[0])  # ! Card.closedBy
+        Card.model_validate(await client.query.get(Ticket).first())  # ! Card.closedBy
         Card.model_validate(client.data_object.get_by_id(uuid, class_name=Ticket))  # ! Card.closedBy
         [Card.from_orm(each) for each in client.data_object.iterate(Ticket)]  # ! Card.closedBy
 ## names in the clauses of a typed class

@@ -1,0 +1,88 @@
+"""The error for a call that other libraries spell differently leads to ours."""
+
+import pytest
+
+import weaviate
+from tests.support.paths import SCHEMA
+from tests.support.stand_ins import UUID
+from tests.typing.typed_library import Article, Category
+from weaviate.exceptions import QueryTypeError
+
+
+@pytest.fixture
+def client():
+    with weaviate.Client(":memory:") as client:
+        client.schema.create(SCHEMA)
+        yield client
+
+
+def advice_for(owner, name):
+    assert name not in dir(owner)
+    with pytest.raises(AttributeError, match=f"has no attribute '{name}'") as caught:
+        getattr(owner, name)
+    return str(caught.value).partition(": use ")[2]
+
+
+@pytest.mark.parametrize(
+    ("name", "advice"),
+    [
+        ("all", "do()"),
+        ("filter", "and_where("),
+        ("group_by", "with_group_by("),
+        ("include", ".on(Author)"),
+        ("limit", "with_limit("),
+        ("near_text", "with_near_text("),
+        ("order_by", "with_sort("),
+        ("skip", "with_offset("),
+        ("where", "and_where("),
+    ],
+)
+def test_a_query_names_its_own_method(client, name, advice):
+    assert advice in advice_for(client.query.get(Article), name)
+
+
+@pytest.mark.parametrize(
+    ("owner", "name", "advice"),
+    [
+        (Article.word_count, "between", "two comparisons"),
+        (Article.word_count, "equal", "=="),
+        (Article.word_count, "in_", "contains_any("),
+        (Article.tags, "contains", "contains_any("),
+        (Article.title, "is_", "is_null()"),
+        (Article.title, "startswith", "like("),
+    ],
+)
+def test_a_property_names_its_own_filter(owner, name, advice):
+    assert advice in advice_for(owner, name)
+
+
+def test_advice_is_given_only_where_it_fits(client):
+    assert advice_for(client.query.aggregate(Article), "group_by") == "with_group_by_filter([...])"
+    assert advice_for(client.query.aggregate(Article), "order_by") == ""
+    assert advice_for(Article.word_count, "startswith") == ""
+
+
+def test_a_filter_by_the_name_of_a_reference_advises_on(client):
+    with pytest.raises(QueryTypeError, match=r"needs \.on\("):
+        client.query.get(Article).with_where(Article.has_authors.name == "Ada")
+
+
+@pytest.mark.parametrize("method", ["get_by_id", "exists", "delete"])
+def test_a_class_before_the_uuid_is_told_the_order(client, method):
+    with pytest.raises(TypeError, match="the class Article was given: the uuid comes first"):
+        getattr(client.data_object, method)(Article, UUID)
+
+
+class OwnFilter(dict):
+    @classmethod
+    def is_null(cls, name):
+        return cls(path=[name], operator="IsNull", valueBoolean=True)
+
+
+def test_a_filter_class_with_a_method_is_null_is_not_taken_for_a_property(client):
+    client.batch.import_objects([Category(rank=1), Category(rank=2)], Category)
+    where = OwnFilter(path=["rank"], operator="Equal", valueInt=1)
+
+    assert client.query.get("Category", "rank").with_where(where).do()["data"]["Get"]["Category"] == [{"rank": 1}]
+    assert client.query.get(Category).with_where({"operator": "And", "operands": [where, where]}).count() == 1
+    assert client.batch.delete_objects("Category", where)["results"]["successful"] == 1
