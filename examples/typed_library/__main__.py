@@ -105,7 +105,7 @@ def main(url: str = ":memory:") -> None:
         stored.word_count = 91_000
         client.data_object.update(stored)
         longest = client.query.get(Article, [Article.title, Article.word_count]).with_sort(Article.word_count.desc())
-        print("longest:", longest.with_limit(1).do()[0])
+        print("longest:", longest.first())
         print("all:", sorted(item.title or "" for item in client.data_object.iterate(Article)))
 
 

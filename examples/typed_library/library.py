@@ -65,7 +65,11 @@ class Article(_ArticleProperties, wv.Model):
     uuid: wv.ObjectUuid = wv.ObjectUuid()
     __settings__ = r"""{
         "description": "A written work.",
-        "properties": {"hasAuthors": {"description": "Who wrote it."}, "tags": {"tokenization": "field"}},
+        "properties": {
+            "hasAuthors": {"description": "Who wrote it."},
+            "tags": {"tokenization": "field"},
+            "wordCount": {"indexRangeFilters": true}
+        },
         "vectorizer": "none"
     }"""
 

@@ -31,8 +31,14 @@ MODULES = [
     *("weaviate.gql.get", "weaviate.local", "weaviate.schema", "weaviate.schema.properties", "weaviate.types"),
     *("weaviate.display", "weaviate.gateway", "weaviate.util", "weaviate.warnings"),
 ]
-INTERNAL = (Connection, TypedProperty)
-"""Programs don't call the methods of these classes."""
+BUILDING_BLOCKS = {
+    *("Additional", "LenientAdditional", "LenientMultiVectorAdditional", "MultiVectorAdditional", "Behind", "Path"),
+    *("ObjectUuid", "Properties", "Required", "Step", "VectorNames", "client_name", "client_names"),
+}
+"""The names in `weaviate.classes` that only generated modules use, besides the subclasses of `TypedProperty`."""
+
+INTERNAL_METHODS = {"check_tenant", "rows"}
+"""The methods of typed queries that only `multi_get` calls."""
 
 PATIENCE = 600_000
 """Milliseconds to wait for the browser. Playwright's 30 s are too short for a busy machine."""
@@ -48,6 +54,10 @@ def site(tmp_path_factory):
     return folder / "html"
 
 
+def is_building_block(name, value):
+    return name in BUILDING_BLOCKS or (inspect.isclass(value) and issubclass(value, TypedProperty))
+
+
 def public_objects():
     """Every public class and function by its name, and the public methods and properties of the classes."""
     for module in map(import_module, MODULES):
@@ -58,10 +68,12 @@ def public_objects():
         )
         for name in getattr(module, "__all__", classes):
             value = getattr(module, name)
+            if module is weaviate.classes and is_building_block(name, value):
+                continue
             if inspect.isclass(value) or (inspect.isfunction(value) and hasattr(module, "__all__")):
                 yield f"{module.__name__}.{name}", value
-            if inspect.isclass(value) and not issubclass(value, INTERNAL):
-                for attribute in dir(value):
+            if inspect.isclass(value) and not issubclass(value, Connection):  # only its name is public
+                for attribute in sorted({*dir(value)} - INTERNAL_METHODS):
                     member = inspect.getattr_static(value, attribute)
                     if not attribute.startswith("_") and isinstance(member, (FunctionType, property, cached_property)):
                         yield f"{module.__name__}.{name}.{attribute}", member
@@ -90,6 +102,13 @@ def test_the_reference_has_every_public_name(described):
     found = {id(resolve(name)) for name in described}
 
     assert [name for name, value in public_objects() if id(value) not in found] == []
+
+
+def test_the_reference_has_what_programs_reach_through_a_generated_module(described):
+    names = {".".join(name.split(".")[-2:]) for name in described}
+
+    assert {"TypedClient", "AsyncTypedClient", "ReferenceExpression.on", "AdditionalValues.score"} <= names
+    assert not {"Step.wrap", "NestedStep.wrap"} & names
 
 
 def test_the_reference_has_every_class_that_a_public_method_returns(described):
