@@ -1,0 +1,62 @@
+"""Imports of rows that have the vectors with which they were read."""
+
+import pytest
+
+import weaviate
+from tests.support.definitions import prop
+from tests.support.expiring_classes import typed
+from weaviate.local import HashingVectorizer
+
+ROWS = [{"title": "Tides", "vector": [1.0, 2.0]}]
+
+
+def stored(client):
+    return [(each["properties"], each["vector"]) for each in client.data_object.iterate("Note", include=["vector"])]
+
+
+def test_an_old_vector_is_a_property_of_a_new_class_for_every_row_with_one_warning(client):
+    rows = iter([*ROWS * 60, ROWS[0] | {"later": "column"}])
+
+    with pytest.warns(UserWarning, match=r"vector becomes a property .* rename=\{'vector': None\}") as caught:
+        client.batch.import_objects(rows, "Note", vector=lambda _: [3, 4])
+
+    assert len(caught) == 1
+    assert [(values["vector"], vector) for values, vector in stored(client)] == [([1, 2], [3, 4])] * 61
+
+
+@pytest.mark.parametrize("exists", [False, True])
+@pytest.mark.parametrize("options", [{"rename": {"vector": "vector"}}, {"columns": ["title", "vector"]}])
+def test_an_option_keeps_an_old_vector_as_a_property(client, exists, options):
+    if exists:
+        client.schema.create_class({"class": "Note"})
+
+    client.batch.import_objects(ROWS, "Note", vector=[[3, 4]], **options)
+
+    assert stored(client) == [(ROWS[0], [3, 4])]
+
+
+def test_an_old_vector_adds_no_property_to_an_existing_class(client, caplog):
+    client.schema.create_class({"class": "Note"})
+
+    client.batch.import_objects(ROWS, "Note", vector=[[3, 4]])
+
+    assert stored(client) == [({"title": "Tides"}, [3, 4])]
+    assert "vector is left out" in caplog.text
+
+
+def test_an_edited_typed_object_keeps_its_own_vector_and_is_embedded_again():
+    modules = {"own": "none", "text": "text2vec-openai"}
+    vectors = {name: {"vectorizer": {module: {}}, "vectorIndexType": "hnsw"} for name, module in modules.items()}
+    definition = {"class": "Note", "vectorConfig": vectors, "properties": [prop("title", "text")]}
+    model = typed(definition)
+    with weaviate.Client(":memory:", vectorizer=HashingVectorizer()) as client:
+        client.schema.create_class(definition)
+        client.data_object.create(model(title="Tides"), vector={"own": [1, 2]})
+        (before,) = client.data_object.iterate(model, include=["vector"])
+        before.title = "Bread"
+
+        client.batch.import_objects([before], model, uuid=lambda note: note.uuid)
+
+        (after,) = client.data_object.iterate(model, include=["vector"])
+    assert after.additional.vectors["own"] == [1, 2]
+    assert after.additional.vectors["text"] != before.additional.vectors["text"]
