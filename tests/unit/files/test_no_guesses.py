@@ -73,6 +73,7 @@ def test_values_are_kept(books, name, content, options, values):
         ("a.json", json.dumps(PAGE), {"rows_key": "rows"}, "no key 'rows', it has total, data"),
         ("a.json", '{"ids": ["a", "b"], "documents": ["c", "d"]}', {}, "the values of each column"),
         ("a.json", '{"v": {"0": "a", "1": "b"}}', {}, 'orient="records"'),
+        ("a.json", '{"21645374": {"v": 1}, "16418930": {"v": 2}}', {}, "a row under each key"),
         ("a.json", '{"17": {"authors": [{"name": "Ann"}]}}', {}, "a row under each key"),
         ("a.json", '[{"v": 1}]\nand more', {}, "line 2 can't be read"),
         ("a.json", '[{"v": 1},', {}, "line 1 can't be read"),
