@@ -56,10 +56,29 @@ def test_a_property_names_its_own_filter(owner, name, advice):
     assert advice in advice_for(owner, name)
 
 
+@pytest.mark.parametrize(
+    ("name", "advice"),
+    [
+        ("delete_by_id", "delete("),
+        ("fetch_object_by_id", "get_by_id("),
+        ("insert", "create("),
+        ("insert_many", "import_objects("),
+        ("upsert", "upsert=True"),
+    ],
+)
+def test_data_object_names_its_own_method(client, name, advice):
+    assert advice in advice_for(client.data_object, name)
+
+
 def test_advice_is_given_only_where_it_fits(client):
     assert advice_for(client.query.aggregate(Article), "group_by") == "with_group_by_filter([...])"
     assert advice_for(client.query.aggregate(Article), "order_by") == ""
     assert advice_for(Article.word_count, "startswith") == ""
+
+
+def test_a_property_behind_a_reference_advises_on():
+    with pytest.raises(AttributeError, match=r"use \.on\(Author\)\.born"):
+        _ = Article.has_authors.born
 
 
 def test_a_filter_by_the_name_of_a_reference_advises_on(client):
@@ -67,7 +86,7 @@ def test_a_filter_by_the_name_of_a_reference_advises_on(client):
         client.query.get(Article).with_where(Article.has_authors.name == "Ada")
 
 
-@pytest.mark.parametrize("method", ["get_by_id", "exists", "delete"])
+@pytest.mark.parametrize("method", ["get", "get_by_id", "exists", "delete"])
 def test_a_class_before_the_uuid_is_told_the_order(client, method):
     with pytest.raises(TypeError, match="the class Article was given: the uuid comes first"):
         getattr(client.data_object, method)(Article, UUID)
