@@ -159,7 +159,9 @@ def test_a_slow_range_is_logged_once_and_then_never_sampled(server, client, monk
 
     assert [samples_in(sent_for(server, page.do)) for _ in range(2)] == [1, 0]
     (line,) = caplog.messages
+    assert "at least 10,000 objects" in line
     assert "indexRangeFilters on n" in line
+    assert 'See "Slow queries"' in line
 
 
 @pytest.mark.parametrize(("operator", "counts"), [("Equal", 0), ("NotEqual", 1)])
