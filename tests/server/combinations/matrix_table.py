@@ -152,7 +152,7 @@ NOT_COVERED = {
 
 
 def is_possible(cell):
-    """Return False for a combination that can't be written down, or means nothing."""
+    """Return False for a combination that can't be written down, means nothing, or is beyond the server."""
     return not (
         (cell.tenant == "of the object" and not cell.is_read_typed)
         or (cell.tenant == "read from another" and not cell.was_read)
@@ -165,6 +165,8 @@ def is_possible(cell):
         or (cell.option == "drop vector" and not (cell.was_read_with_vectors and cell.vector == "none"))
         or (cell.state == "saved" and not cell.is_typed)
         or (cell.state == "only read" and not (cell.is_read_typed and cell.vector == cell.option == "none"))
+        # object-rules.md: servers leave named vectors out of a sorted list.
+        or (cell.page == "sort" and cell.vector in {"named", "multi"})
         or (cell.call == "delete matches" and cell.where == "none")
     )
 

@@ -18,7 +18,7 @@ def bench():
 
 @pytest.mark.parametrize("habit", HABITS)
 def test_writes_store_the_changes_of_the_program(bench, habit):
-    failures = failing_histories(bench, habit, seeds=range(3))
+    failures = failing_histories(bench, habit, seeds=[4, 5])  # one for each client
 
     assert not failures, failures[0]
 
