@@ -1,5 +1,6 @@
 """The gRPC port of `serve`: keys, errors, and its end. tests/packaging/ tries it with the official client."""
 
+import re
 import socket
 import struct
 import subprocess
@@ -16,6 +17,7 @@ from tests.support.stand_ins import exchange_with
 from tests.support.tools import environment
 from weaviate.connect.protobuf import decode, encode
 from weaviate.local import HashingVectorizer, serve
+from weaviate.version import install_command
 
 KEYS = {"AUTHENTICATION_APIKEY_ENABLED": "true", "AUTHENTICATION_APIKEY_ALLOWED_KEYS": "right"}
 FOLDING = {"class": "Place", "properties": [prop("name", "text", textAnalyzer={"asciiFold": True})]}
@@ -155,5 +157,5 @@ def test_missing_packages_are_named(running, monkeypatch):
         serve(grpc_port=50051).__enter__()
     with serve() as server:
         assert server.grpc_port is None
-    with pytest.raises(ImportError, match=r"pip install \./beside"):
+    with pytest.raises(ImportError, match=re.escape(install_command(beside=True))):
         running.v4_client()

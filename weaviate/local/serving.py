@@ -19,6 +19,7 @@ from weaviate.local.modules import echo_generator, word_reranker
 from weaviate.local.server import Server
 from weaviate.local.server_settings import Settings
 from weaviate.local.vectorizer import StandInVectorizer
+from weaviate.version import KEEP_BOTH
 
 if TYPE_CHECKING:
     import os
@@ -55,10 +56,7 @@ def _official_package() -> Any:
     """Import weaviate-client 4."""
     name = "weaviate"  # the official client
     if __name__.startswith(f"{name}.") or find_spec(name) is None or find_spec(f"{name}.collections") is None:
-        raise ImportError(
-            "weaviate-client 4 can't be imported. Install this package next to it, under the name weaviate_typed:"
-            ' `pip uninstall weaviate-typed`, then `pip install ./beside "weaviate-client>=4"` in its repository'
-        )
+        raise ImportError(f"weaviate-client 4 can't be imported. {KEEP_BOTH}")
     return import_module(name)
 
 
