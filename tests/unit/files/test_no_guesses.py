@@ -90,12 +90,13 @@ def test_an_unclear_file_stops_before_the_first_row(books, name, content, option
 @pytest.mark.parametrize(
     ("count", "options", "warns"), [(10, {}, True), (9, {}, False), (10, {"rows_key": "."}, False)]
 )
-def test_rows_under_their_ids_are_one_object_with_a_warning(books, caplog, count, options, warns):
+def test_rows_under_their_ids_are_one_object_with_a_warning(books, recwarn, count, options, warns):
     rows = {f"doc{number}": {"v": number} for number in range(count)}
 
     result = books.load(books.file("a.json", json.dumps(rows)), **options)
 
-    assert (result.stored, "a row under each key. Save a list of rows" in caplog.text) == (1, warns)
+    said = " ".join(str(each.message) for each in recwarn)
+    assert (result.stored, "a row under each key. Save a list of rows" in said) == (1, warns)
 
 
 @pytest.mark.parametrize(
