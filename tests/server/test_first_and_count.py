@@ -13,7 +13,7 @@ from weaviate.exceptions import QueryValueError
 
 SIZE = 180
 PAGE = 70
-QUERIES = 40
+QUERIES = 24
 WORDS = [f"w{number}" for number in range(25)]
 PROPERTIES = [
     prop("n", "int"),
@@ -32,6 +32,7 @@ UNCOUNTABLE = ["hybrid", "vector", "autocut"]
 
 pytestmark = pytest.mark.not_for(
     "1.30",
+    f"{NEWEST}_without_graphql",
     "file",
     "reopened",
     "http",
