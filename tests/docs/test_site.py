@@ -126,7 +126,8 @@ def test_the_reference_has_every_class_that_a_public_method_returns(described):
         function = getattr(value, "func", None) or getattr(value, "fget", None) or value
         if inspect.isfunction(function):
             returned = set(re.findall(r"\w+", str(function.__annotations__.get("return"))))
-            variables = {each for each in returned if isinstance(function.__globals__.get(each), TypeVar)}
+            scope = inspect.unwrap(function).__globals__
+            variables = {each for each in returned if isinstance(scope.get(each), TypeVar)}
             assert missing & returned - variables == set(), name
 
 
