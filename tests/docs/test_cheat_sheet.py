@@ -52,6 +52,7 @@ if partial := client.query.get(Article, [Article.title]).first():
 """
 SLUGS = {
     "a page": ["eels", "tides"],
+    "two sort keys, which read every match": ["eels", "tides"],
     "and; between": ["tides"],
     "a list has a value": ["tides"],
     "a text has words": ["tides"],

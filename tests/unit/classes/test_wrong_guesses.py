@@ -27,11 +27,13 @@ def advice_for(owner, name):
     ("name", "advice"),
     [
         ("all", "do()"),
+        ("exists", "first()"),
         ("filter", "and_where("),
         ("group_by", "with_group_by("),
         ("include", ".on(Author)"),
         ("limit", "with_limit("),
         ("near_text", "with_near_text("),
+        ("one", "first()"),
         ("order_by", "with_sort("),
         ("skip", "with_offset("),
         ("where", "and_where("),
@@ -68,6 +70,11 @@ def test_a_property_names_its_own_filter(owner, name, advice):
 )
 def test_data_object_names_its_own_method(client, name, advice):
     assert advice in advice_for(client.data_object, name)
+
+
+@pytest.mark.parametrize("name", ["count", "first"])
+def test_a_query_by_class_name_advises_a_typed_class(client, name):
+    assert f"query.get(Article).{name}()" in advice_for(client.query.get("Article", ["title"]), name)
 
 
 def test_advice_is_given_only_where_it_fits(client):

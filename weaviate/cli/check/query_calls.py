@@ -84,7 +84,7 @@ def _is_client(source: ParsedFile, expression: str) -> bool:
     is_model = re.fullmatch(r"[A-Z][a-z]\w*", name)  # SQLAlchemy's `WeaviateSource.query`
     if "weaviate" in expression.lower() and not is_model:
         return True
-    made = rf"\b{re.escape(name)}\s*[:=]\s*(?:weaviate\w*\.)?(?:Async)?(?:Typed)?Client\b"
+    made = rf"\b{re.escape(name)}\s*[:=]\s*((weaviate\w*\.)?(Async)?Client|(\w+\.)?(Async)?TypedClient)\b"
     return source.mentions("(?i)weaviate") and (name.strip("_") == "client" or source.mentions(made))
 
 
