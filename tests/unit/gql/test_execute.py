@@ -304,7 +304,7 @@ class TestGqlSessions:
             session.execute(gql("{ Get { C { p } } }"))
 
         (error,) = caught.value.errors
-        assert {key: error[key] for key in sent} == sent
+        assert (error["message"], dict(error)) == ("no such class", sent)
         assert ("path" in error, "extensions" in error, error.get("extensions", {})) == (True, False, {})
         assert (error.message, error) == ("no such class", GraphQLError("no such class", path=["Get"]))
 
