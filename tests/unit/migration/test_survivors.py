@@ -114,6 +114,23 @@ def test_a_run_stops_if_the_one_that_deleted_the_class_was_killed_too(age):
         shops.apply()
 
 
+@each_age
+def test_runs_keep_stopping_after_a_program_has_replaced_the_old_objects(age):
+    shops = Shops(age)
+    shops.after[ADD_TENANTS] = shops.open_old_files
+    with pytest.raises(MigrationError, match=STOP):
+        shops.apply()
+    shops.put("west", {ONE: 1, TWO: 2})
+
+    with pytest.raises(MigrationError, match=STOP):
+        shops.apply(accept=["writers"])
+    shops.client.schema.delete_class("Article")
+    shops.apply_until(FILLED_WEST)
+    shops.apply()
+
+    assert (shops.words(), classes(shops)) == (CONVERTED, ["Article"])
+
+
 def test_objects_with_the_right_values_stop_a_run_because_their_indexes_are_old():
     shops = Shops(DAY)
     shops.after[ADD_TENANTS] = lambda: shops.open_old_files({ONE: "1", TWO: "2"})
@@ -146,8 +163,6 @@ def test_accepting_the_writers_that_an_earlier_run_reported_does_not_accept_old_
         with pytest.raises(MigrationError, match=STOP):
             shops.apply(accept=["writers"])
     shops.client.schema.delete_class("Article")
-    with pytest.raises(MigrationError, match="safe in Article_v2: apply the schema again"):
-        shops.apply(accept=["writers"])
     shops.apply(accept=["writers"])
 
     assert (shops.words(), classes(shops)) == (CONVERTED, ["Article"])
