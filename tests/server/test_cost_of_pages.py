@@ -156,7 +156,8 @@ def test_the_index_that_the_manual_adds_serves_the_next_sort(client, make_class,
     before = rows(cheapest)
     (lines,) = (code for _, code in blocks(ROOT / "docs/reference/server-faults.md") if "schema.apply" in code[-1])
 
-    exec("\n".join(lines[-2:]).replace("Offer", name), {"client": client})
+    _, _, change = "\n".join(lines).split("\n\n", 2)  # after the import and the set-up
+    exec(change.replace("Offer", name), {"client": client})
 
     caplog.set_level(logging.DEBUG, "weaviate")
     try:

@@ -39,11 +39,11 @@ data_object.exists                   1       1      1      1      1        2!   
 data_object.exists:missing           1       1      1      1      1        2!     1     1     1                1
 data_object.get_by_id                1       1      1      1      1        1!     1     1     1                1
 data_object.get                      1       1      1      1      1        1!     1     1     4                4
-data_object.iterate                  2       2      2      2      2        1!     2     2     9                9
+data_object.iterate                  2       2      2      2      2        1!     2     2     7                7
 data_object.iterate:where            4       4      4      4      4        8!     5     4     6                6
 data_object.iterate:exact            4       4      4      4      4        8!    2!     4     6                6
 data_object.iterate:properties       3       3      3      3      3        5!     3     3     5                5
-data_object.export                   3       3      3      3      3        2!    1!     3    10               10
+data_object.export                   3       3      3      3      3        2!    1!     3     8                8
 data_object.export:where             4       4      4      4      4        8!    1!     4     6                6
 data_object.export:exact             4       4      4      4      4        8!    1!     4     6                6
 reference.add                        1       1      1      1      1        1!     1     1     1                1
@@ -59,7 +59,7 @@ batch.import_objects                 2       2      2      2      2        2!   
 batch.import_objects:skip            3       3      3      3      3       11!     6     3     3                3
 batch.import_objects:skip_many       3       3      3      3      3       11!     6     3     3                3
 batch.update_objects                 2       3      2      2      2        2!     2     2     3                2
-batch.update_objects:upsert          7      11      7      7      7        3!     6     7    12                7
+batch.update_objects:upsert          5       9      5      5      5        3!     5     5    10                5
 batch.update_objects:where           4       5      4      4      4        5!     5     4     5                5
 batch.update_objects:exact           4       5      4      4      4        8!    2!     4     5                5
 batch.delete_objects                 3       3      3      3      3        4!     3     3     3                3
@@ -83,11 +83,11 @@ data_object.exists                  P     2       3!        1?              1?  
 data_object.exists:missing          P     2       3!         1               1                          1
 data_object.get_by_id               P     2       3!        1?              1?                         1?
 data_object.get                     P     2       3!        1?              1?                         6!
-data_object.iterate                 P     3       23        12              22                        43w
+data_object.iterate                 P     3       23        12              22                        41w
 data_object.iterate:where           P     7       28        17              31                        46w
 data_object.iterate:exact           P     7       28        17              31                        46w
 data_object.iterate:properties      P     6       26        15              25                        45w
-data_object.export                  P     6       26        15              25                        50w
+data_object.export                  P     6       26        15              25                        48w
 data_object.export:where            P     7       28        17              31                        46w
 data_object.export:exact            P     7       28        17              31                        46w
 reference.add                       P    1!       1!        1!              1!                         1!
@@ -103,7 +103,7 @@ batch.import_objects                5     5       23         7               9  
 batch.import_objects:skip           6     6       24        10              12                         17
 batch.import_objects:skip_many      8     6       24        10              12                         17
 batch.update_objects                5     4       23        17              24                         20
-batch.update_objects:upsert        10    12       30        21              37                         50
+batch.update_objects:upsert         8     9       28        21              37                         50
 batch.update_objects:where          7     7       25        13              23                        40w
 batch.update_objects:exact          7     7       25        16              29                        44w
 batch.delete_objects                P    5!       3!        2!              2!                         3!
@@ -147,7 +147,7 @@ batch.import_objects                        2          2                  2     
 batch.import_objects:skip                   8          8                  8            11!
 batch.import_objects:skip_many              8          8                  8            17!
 batch.update_objects                        2          2                  2             2!
-batch.update_objects:upsert                 7          7                  7             3!
+batch.update_objects:upsert                 5          5                  5             3!
 batch.update_objects:where                 12         12                 13            8!w
 batch.update_objects:exact                 12         12                 13            8!w
 batch.delete_objects                        4          4                  4             4!
@@ -171,11 +171,11 @@ data_object.exists                                    1                     2   
 data_object.exists:missing                            1                     2         1                      1
 data_object.get_by_id                                 1                     2         1                      1
 data_object.get                                      1?                    6?         1                      1
-data_object.iterate                                 11w                   26w         2                     11
+data_object.iterate                                 11w                   24w         2                     11
 data_object.iterate:where                           11w                   23w         4                     11
 data_object.iterate:exact                           11w                   23w         4                     11
 data_object.iterate:properties                      12w                   22w         3                     12
-data_object.export                                  12w                   29w         3                     12
+data_object.export                                  12w                   27w         3                     12
 data_object.export:where                            11w                   23w         4                     11
 data_object.export:exact                            11w                   23w         4                     11
 reference.add                                         1                    1!         1                      1
@@ -191,7 +191,7 @@ batch.import_objects                                  2                     5   
 batch.import_objects:skip                             8                    16         6                     10
 batch.import_objects:skip_many                        8                    16         6                     10
 batch.update_objects                                  2                     7         5                      5
-batch.update_objects:upsert                           7                    20        10                     10
+batch.update_objects:upsert                           5                    17         8                      8
 batch.update_objects:where                          12w                   22w         7                     15
 batch.update_objects:exact                          12w                   22w         7                     15
 batch.delete_objects                                  4                    8!         3                      4
