@@ -42,6 +42,8 @@ def record(folder: Path, checkout: Path) -> None:
         if RUNNABLE.search(text) and not re.search(r"^import (ray|aiohttp|memories)", text, re.M):
             folder.joinpath("pages").mkdir(exist_ok=True)
             shutil.copyfile(page, folder / "pages" / page.name)
+    for name in "tutorial.md", "cheat-sheet.md":  # not in pages/, because each has its own way to be run
+        shutil.copy(checkout / "docs" / name, folder)
     schema = shutil.copy(checkout / "docs" / "library.schema.json", folder / "pages")
     folder.joinpath("pages", "strict").mkdir(exist_ok=True)
     codegen("classes", "--client", "--strict", "--schema", schema, "--out", folder / "pages" / "strict" / "library.py")
