@@ -18,7 +18,6 @@ from tests.support.tools import generated_module
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 from weaviate.local import LocalTransport
-from weaviate.warnings import ProductionWarning
 
 MEMORY = ":memory:"
 NO_GRAPHQL = {"DISABLE_GRAPHQL": "true"}
@@ -100,7 +99,6 @@ def messages():
     try:
         with warnings.catch_warnings(action="always"):
             warnings.simplefilter("ignore", ResourceWarning)  # the garbage of earlier tests
-            warnings.simplefilter("ignore", ProductionWarning)  # they are about the server, and not about the call
             warnings.showwarning = lambda message, *_: said.warned.append(str(message))
             yield said
     finally:
