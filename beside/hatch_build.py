@@ -4,6 +4,7 @@ Renamed are imports, `python -m weaviate`, and `weaviate.NAME` where the package
 error messages and the code that `weaviate-codegen` writes. Everything else stays, because servers and stored data rely
 on it: `weaviate://`, `weaviate.v1.`, host names, file names. A line that ends with `# the official client` stays too.
 Texts name the command `weaviate-typed` in place of `weaviate`, except a constant `..._MARK`, which servers store.
+The installed manual is renamed too, except the pages that explain both names or the repository.
 """
 
 from __future__ import annotations
@@ -28,6 +29,7 @@ OFFICIAL = "# the official client"
 COMMAND = re.compile(r"(?<![\w./-])(?<!from )weaviate(?= (?:check|copy|export|import|schema|switch)\b)")
 STORED_TEXT = re.compile(r"\w+_MARK = ")
 RENAMED_FOLDERS = ("weaviate/", "weaviate_codegen/")
+RENAMED_PAGES = ("tutorial.md", "cheat-sheet.md", "api/*", "guides/*", "operations/*", "recipes/*", "reference/*")
 LEFT_OUT = ("weaviate/compat.py", "weaviate.py")
 """The stand-in for weaviate-client would replace the official client, and the name `weaviate` is not ours here."""
 
@@ -108,7 +110,18 @@ class RenamedFiles(BuildHookInterface):
                 copy.write_bytes(rename(source.read_text("utf-8")).encode())
                 source = copy
             included[str(source)] = re.sub(r"^weaviate/", f"{NEW_NAME}/", name)
-        included[str(PROJECT / "LICENSE")] = f"{self.build_config.builder.project_id}.dist-info/licenses/LICENSE"
+        included[str(self._write_manual(rename))] = f"{NEW_NAME}/docs"
+        for name in "LICENSE", "NOTICE":
+            included[str(PROJECT / name)] = f"{self.build_config.builder.project_id}.dist-info/licenses/{name}"
+
+    def _write_manual(self, rename: Renamer) -> Path:
+        """Write the manual with the new name in its examples, and return its folder."""
+        write_manual = runpy.run_path(str(PROJECT / "scripts" / "installed_manual.py"))["write_manual"]
+        manual: Path = write_manual(self._folder)
+        for pattern in RENAMED_PAGES:
+            for page in manual.glob(pattern):
+                page.write_bytes(rename(page.read_text("utf-8")).encode())
+        return manual
 
     def finalize(self, *_: object) -> None:
         """Remove the temporary folder."""

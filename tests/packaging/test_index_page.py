@@ -23,7 +23,8 @@ def build(folder, repository, arguments):
     for name in ("beside", "docs", "examples", "scripts"):
         shutil.copytree(ROOT / name, folder / name)
     (folder / "weaviate").mkdir()
-    for name in ("pyproject.toml", "README.md", "LICENSE", "weaviate/__init__.py"):
+    texts = ("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "LICENSE", "NOTICE")
+    for name in ("pyproject.toml", "weaviate/__init__.py", *texts):
         shutil.copy(ROOT / name, folder / name)
     settings = (ROOT / "weaviate" / "version.py").read_text("utf-8")
     settings = re.sub(r"(?m)^REPOSITORY = .*", f"REPOSITORY = {repository!r}", settings)

@@ -132,12 +132,22 @@ def test_a_name_that_there_is_not():
         "import weaviate.classes.config",
         "import weaviate.classes as wvc; wvc.config.Configure",
         "from weaviate.classes.init import Auth",
-        "from weaviate.classes.query import Filter",
     ],
 )
 def test_names_of_the_v4_client_are_refused_with_the_package_that_has_them(program):
     with pytest.raises((AttributeError, ImportError), match=r"is part of weaviate-client 4.*weaviate\.Client\("):
         exec(program)
+
+
+@pytest.mark.parametrize(
+    "program", ["from weaviate.classes.query import Filter", "import weaviate.classes as wvc; wvc.query.Filter"]
+)
+def test_the_error_for_the_filter_of_the_v4_client_shows_ours(program):
+    with pytest.raises((AttributeError, ImportError), match="is part of weaviate-client 4") as raised:
+        exec(program)
+
+    assert "with_where(Article.word_count > 1000)" in str(raised.value)
+    assert "Client(" not in str(raised.value)
 
 
 def test_names_of_the_v4_client_are_no_attributes():

@@ -11,7 +11,7 @@ from itertools import takewhile
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from weaviate.types import printable
-from weaviate.version import install_command
+from weaviate.version import install_command, manual_hint
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Generator, Iterable, Sequence
@@ -35,6 +35,10 @@ class CommandParser(argparse.ArgumentParser):
         """Parse the arguments, and keep them for `without_secrets`."""
         self._given = sys.argv[1:] if args is None else list(args)
         return super().parse_known_args(self._given, namespace)
+
+    def format_help(self) -> str:
+        """Return the help, and the folder of the manual. In an epilog, argparse would wrap that path."""
+        return f"{super().format_help()}\n{manual_hint()}\n"
 
     def error(self, message: str) -> NoReturn:
         """Print the usage and the error, and exit with status 2."""

@@ -1,5 +1,5 @@
 """Raise a helpful `ImportError` in programs that expect weaviate-client 4, which has a module of this name."""
 
-from weaviate.version import V4_NAME
+from weaviate.version import version_4_message
 
-raise ImportError(V4_NAME.format(__name__))
+raise ImportError(version_4_message(__name__))
