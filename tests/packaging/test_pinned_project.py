@@ -137,7 +137,7 @@ def test_the_original_below_this_package_is_a_warning_and_its_removal_an_error(r
     uv("sync")
     uv_pip("install", "-c", "constraints.txt", wheel)
     warning = run(python, "-W", "error::RuntimeWarning", "app.py", status=1)
-    assert "RuntimeWarning: weaviate-client 3.23.1 is installed in the same folder" in warning
+    assert "InstallationWarning: weaviate-client 3.23.1 is installed in the same folder" in warning
 
     uv_pip("uninstall", "weaviate-client")
     assert "ImportError: files of weaviate-typed are missing. weaviate-client was" in run(python, "app.py", status=1)
