@@ -46,6 +46,14 @@ class AsyncClient(AsyncClientMembers["AsyncioTransport", AsyncRestT_co]):
         async with weaviate.AsyncClient("http://localhost:8080") as client:
             article = await client.data_object.get_by_id(uuid, class_name="Article")
             answer = await client.query.get("Article", ["title"]).with_limit(3).do()
+
+    `weaviate-codegen classes --strict` writes a module whose `AsyncTypedClient` and `AsyncTenantClient` are this class,
+    with more checks of types. For a module `library` with the class `Article`::
+
+        async with library.AsyncTypedClient(":memory:") as client:
+            await client.schema.ensure(library)
+            await client.data_object.create(Article(title="Tides", word_count=1200))
+            articles = await client.query.get(Article).with_where(Article.word_count > 1000).do()
     """
 
     def _open(self, server: ServerArguments, auth: ClientAuth, timeouts: Timeouts, startup_period: int | None) -> None:

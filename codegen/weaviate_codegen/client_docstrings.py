@@ -1,0 +1,43 @@
+"""The docstrings that editors show for the typed clients, in the package's stubs and in a user's stub.
+
+At run time, these clients are `Client` and `AsyncClient`. So `help()` shows the typed examples of those classes.
+"""
+
+from __future__ import annotations
+
+from textwrap import indent
+
+_TYPED_CLIENT = '''\
+"""`weaviate.{prefix}Client`, {checks}.
+
+For a generated module `library` with the class `Article`::
+
+    {async_}with library.{prefix}TypedClient(":memory:") as client:
+        {await_}client.schema.ensure(library)
+        {await_}client.data_object.create(Article(title="Tides", word_count=1200))
+        articles = {await_}client.query.get(Article).with_where(Article.word_count > 1000).do()
+"""'''
+
+_TENANT_CLIENT = '''\
+"""The result of `client.with_options(tenant=...)`, for annotations.
+
+For a generated module `library` with the multi-tenant class `Note`::
+
+    acme: library.{prefix}TenantClient = client.with_options(tenant="acme")
+    notes = {await_}acme.query.get(Note).do()
+"""'''
+
+
+def typed_client_docstring(prefix: str, checks: str) -> str:
+    """Return the docstring of `TypedClient`. `prefix` is "Async" or empty, and `checks` says what checkers find."""
+    return _filled(_TYPED_CLIENT, prefix, checks=checks)
+
+
+def tenant_client_docstring(prefix: str) -> str:
+    """Return the docstring of `TenantClient`. `prefix` is "Async" or empty."""
+    return _filled(_TENANT_CLIENT, prefix)
+
+
+def _filled(template: str, prefix: str, **texts: str) -> str:
+    async_, await_ = ("async ", "await ") if prefix else ("", "")
+    return indent(template.format(prefix=prefix, async_=async_, await_=await_, **texts), "    ")
