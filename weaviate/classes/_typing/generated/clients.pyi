@@ -18,7 +18,15 @@ from weaviate.types import TimeoutConfig, TypedClass
 
 
 class TypedClient(Client[RestT_co]):
-    """`weaviate.Client`, on which type checkers report a forgotten tenant."""
+    """`weaviate.Client`, on which type checkers report a forgotten tenant.
+
+    For a generated module `library` with the class `Article`::
+
+        with library.TypedClient(":memory:") as client:
+            client.schema.ensure(library)
+            client.data_object.create(Article(title="Tides", word_count=1200))
+            articles = client.query.get(Article).with_where(Article.word_count > 1000).do()
+    """
 
     batch: Batch[NeedsNoTenant]
     """Import, update and delete many objects and references."""
@@ -54,7 +62,13 @@ class TypedClient(Client[RestT_co]):
         """Return a copy with other settings that shares connections and credentials."""
 
 class TenantClient(TypedClient[RestT_co]):
-    """The result of `client.with_options(tenant=...)`, for annotations."""
+    """The result of `client.with_options(tenant=...)`, for annotations.
+
+    For a generated module `library` with the multi-tenant class `Note`::
+
+        acme: library.TenantClient = client.with_options(tenant="acme")
+        notes = acme.query.get(Note).do()
+    """
 
     batch: Batch[TypedClass]
     """Import, update and delete many objects and references."""
@@ -64,7 +78,15 @@ class TenantClient(TypedClient[RestT_co]):
     """Search, filter and aggregate objects."""
 
 class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
-    """`weaviate.AsyncClient`, on which type checkers report a forgotten tenant."""
+    """`weaviate.AsyncClient`, on which type checkers report a forgotten tenant.
+
+    For a generated module `library` with the class `Article`::
+
+        async with library.AsyncTypedClient(":memory:") as client:
+            await client.schema.ensure(library)
+            await client.data_object.create(Article(title="Tides", word_count=1200))
+            articles = await client.query.get(Article).with_where(Article.word_count > 1000).do()
+    """
 
     batch: AsyncBatch[NeedsNoTenant]
     """Import, update and delete many objects and references."""
@@ -100,7 +122,13 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
         """Return a copy with other settings that shares connections and credentials."""
 
 class AsyncTenantClient(AsyncTypedClient[AsyncRestT_co]):
-    """The result of `client.with_options(tenant=...)`, for annotations."""
+    """The result of `client.with_options(tenant=...)`, for annotations.
+
+    For a generated module `library` with the multi-tenant class `Note`::
+
+        acme: library.AsyncTenantClient = client.with_options(tenant="acme")
+        notes = await acme.query.get(Note).do()
+    """
 
     batch: AsyncBatch[TypedClass]
     """Import, update and delete many objects and references."""
