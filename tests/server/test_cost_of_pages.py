@@ -8,7 +8,7 @@ import pytest
 
 import weaviate
 from tests.support import local_mode
-from tests.support.definitions import rows, typed
+from tests.support.definitions import rows, rows_in, typed
 from tests.support.pages import blocks
 from tests.support.paths import ROOT
 from tests.support.stand_ins import DisguisedLocalMode
@@ -50,6 +50,7 @@ NEWEST_FIRST = Item.released.desc()
 
 PLACES = ONE_SHARD, TENANT, THREE_SHARDS = "one shard", "tenant", "three shards"
 NO_HITS, EMPTY_NESTED_FIELD = "no hits", "an empty nested field"
+ANCESTORS, TWO_PATHS = "two ancestors", "two paths that share no object"
 PAGES = {
     "Equal": (1, 1, 1, lambda page: page.with_where(CHAIRS)),
     "words": (1, 1, 1, lambda page: page.with_where(Item.title.has_words("red"))),
@@ -67,12 +68,31 @@ PAGES = {
     "with a range index, ascending": (2, 2, 2, lambda page: page.with_sort(Item.weight.asc())),
     NO_HITS: (1, 1, 2, lambda page: page.with_where(Item.category == "sofas")),
     EMPTY_NESTED_FIELD: (1, 1, 1, lambda page: page),
+    ANCESTORS: (1, 1, 1, lambda page: page),
+    TWO_PATHS: (1, 1, 1, lambda page: page),
     "bm25": (1, 1, 1, lambda page: page.with_where(CHAIRS).with_bm25("red")),
     "hybrid": (1, 1, 1, lambda page: page.with_where(CHAIRS).with_hybrid("red", vector=VECTOR)),
     "vector": (1, 1, 1, lambda page: page.with_where(CHEAP).with_near_vector(VECTOR)),
     "groups": (1, 1, 1, lambda page: page.with_near_vector(VECTOR).with_group_by([Item.category], 2, 3)),
 }
 """The requests of each page in the order of `PLACES`, and a function that adds its clauses."""
+
+
+def linked(reference, *fields):
+    return weaviate.LinkTo(reference, "PagedItem", ["title", *fields])
+
+
+REFERENCES = {
+    ANCESTORS: [linked("parent", linked("parent"))],
+    TWO_PATHS: [linked("parent"), linked("spare", linked("parent"))],
+}
+
+
+def query_of(client, name):
+    """Return the query of a page, with its selection."""
+    if name in REFERENCES:
+        return client.query.get("PagedItem", REFERENCES[name])
+    return client.query.get(SizedItem if name == EMPTY_NESTED_FIELD else Item)
 
 
 def item(n):
@@ -87,6 +107,8 @@ def item(n):
         "weight": n,
         "size": {"width": n},
         "released": START + timedelta(hours=n),
+        "parent": [generate_uuid5(min(n - 1, 1))] if n else None,
+        "spare": [generate_uuid5(2)] if n > 2 else None,
     }
 
 
@@ -100,6 +122,7 @@ def fill(client, place):
     properties = typed(title="text", category="text", price="number", stock="int", rating="number", released="date")
     properties.append({"name": "weight", "dataType": ["int"], "indexRangeFilters": True})
     properties.append({"name": "size", "dataType": ["object"], "nestedProperties": typed(width="int", depth="int")})
+    properties += typed(parent="PagedItem", spare="PagedItem")
     definition = {"class": "PagedItem", "vectorIndexType": "flat", "properties": properties, **settings[place]}
     client.schema.delete_class("PagedItem")
     client.schema.create_class(definition)
@@ -117,11 +140,11 @@ def requests_of_pages(client, place, caplog):
     requests = {}
     for _ in range(2):
         for name, (*_, with_clauses) in PAGES.items():
-            page = with_clauses(
-                client.query.get(SizedItem if name == EMPTY_NESTED_FIELD else Item).with_limit(20).with_offset(0)
-            )
+            page = with_clauses(query_of(client, name).with_limit(20).with_offset(0))
             caplog.clear()
             found = (page.with_tenant("shop") if place == TENANT else page).do()
+            if name in REFERENCES:
+                found = rows_in(found)
             assert bool(found) == (name != NO_HITS)
             requests[name] = sum(bool(re.search(r" ms attempt \d+$", line)) for line in caplog.messages)
     return requests
@@ -140,9 +163,12 @@ def test_the_requests_of_everyday_pages(place, caplog):
 @pytest.mark.since("1.39")
 @pytest.mark.not_for(*local_mode.BACK_ENDS, reason="it needs few of the workarounds")
 @pytest.mark.parametrize("place", PLACES)
-def test_a_real_server_takes_the_same_requests(client, place, caplog):
+def test_a_real_server_takes_the_same_requests(client, back_end, place, caplog):
+    requests = expected(place)
+    if "DISABLE_GRAPHQL" in back_end.env:
+        requests[TWO_PATHS] = 2  # each path has its own search message
     try:
-        assert requests_of_pages(client, place, caplog) == expected(place)
+        assert requests_of_pages(client, place, caplog) == requests
     finally:
         client.schema.delete_class("PagedItem")
 
