@@ -1,4 +1,4 @@
-"""Find stored objects that lack a required property, for `verify` and for the plans of `schema.apply`.
+"""Find stored objects that lack a required property, for `verify`, `schema.ensure` and the plans of `schema.apply`.
 
 Only reading all objects could prove that none does. So the first objects are read, which come in the order of their
 uuids and are a fair sample. Numbers and dates are also counted, because a sort by them loses objects in silence.
