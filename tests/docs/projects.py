@@ -90,13 +90,13 @@ def without_times(lines):
     return [re.sub(r" in [\d.]+s.*", "", line) for line in lines]
 
 
-def follow(page, folder):
-    """Take all steps of a page, except the commands that need a real server."""
+def follow(page, folder, left_out=(), **variables):
+    """Take all steps of a page, except the commands that need a real server or start with one of `left_out`."""
     for step in steps(page):
         if isinstance(step, File):
             save(step, folder)
-        elif ADDRESS not in step.line:
-            run(step, folder)
+        elif ADDRESS not in step.line and not step.line.startswith(left_out):
+            run(step, folder, **variables)
 
 
 def command_for_a_server(page):

@@ -29,7 +29,7 @@ from tests.support.pages import (
     write_memories,
 )
 from tests.support.paths import ROOT
-from tests.support.tools import run_python
+from tests.support.tools import environment, run_python
 from tests.typing import checkers
 from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.get import GetBuilder
@@ -171,3 +171,30 @@ def test_the_tests_of_the_guide_to_testing_pass(tmp_path):
     finished = run_python("-m", "pytest", "-q", "--rootdir", tmp_path, tmp_path, cwd=tmp_path, env=environ)
 
     assert "4 passed" in finished.stdout, finished.stdout
+
+
+TESTS_THAT_WARN = """
+import warnings
+
+def test_ours(weaviate_local):
+    tides = {"path": ["title"], "operator": "Equal", "valueText": "Tides"}
+    eels = {"path": ["title"], "operator": "Equal", "valueText": "Eels"}
+    weaviate_local.query.get("Article", ["title"]).with_where(tides).with_where(eels)
+
+def test_another_library():
+    warnings.warn("from another library", UserWarning)
+"""
+
+
+@pytest.mark.tools
+def test_the_line_of_the_guide_to_testing_raises_our_warnings_and_no_others(tmp_path):
+    [(_, settings)] = blocks(ROOT / "docs" / "guides" / "testing.md", ("toml",))
+    (tmp_path / "pyproject.toml").write_text("\n".join(settings))
+    (tmp_path / "test_warn.py").write_text(TESTS_THAT_WARN)
+    environ = environment({"PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"})
+
+    finished = run_python("-m", "pytest", "-p", "weaviate.pytest_plugin", cwd=tmp_path, env=environ)
+
+    assert "1 failed, 1 passed" in finished.stdout, finished.stdout + finished.stderr
+    assert "FAILED test_warn.py::test_ours" in finished.stdout
+    assert "WeaviateWarning: with_where was called again" in finished.stdout

@@ -1,11 +1,16 @@
-"""The tutorial and the recipes work as they are written. tests/server/test_tutorial.py runs them on real servers."""
+"""The tutorial and the recipes work as they are written. tests/server/test_tutorial.py runs them on real servers.
 
+tests/packaging/test_installed_manual.py follows the whole tutorial, in an environment of its own.
+"""
+
+import re
 import shutil
 
 import pytest
 
 from tests.docs import projects
 from tests.support.paths import ROOT
+from weaviate.local import serve
 
 NIGHTLY_SYNC = projects.RECIPES / "nightly-sync.md"
 
@@ -14,7 +19,6 @@ NIGHTLY_SYNC = projects.RECIPES / "nightly-sync.md"
 @pytest.mark.parametrize(
     "page",
     [
-        projects.TUTORIAL,
         projects.RECIPES / "documents-to-answers.md",
         projects.RECIPES / "search-tool.md",
         NIGHTLY_SYNC,
@@ -26,6 +30,27 @@ def test_the_commands_of_a_page_print_what_it_shows(page, tmp_path):
         shutil.copytree(ROOT / "examples", tmp_path / "examples")
 
     projects.follow(page, tmp_path)
+
+
+@pytest.mark.tools
+def test_with_the_advice_of_the_tutorial_a_new_property_causes_no_warning(tmp_path):
+    generate = projects.Command("weaviate-codegen", ["library.py: 1 class"])
+    start = projects.command_for_a_server(projects.TUTORIAL)
+    [advice] = re.findall(r"write `(required = .*?)`", projects.TUTORIAL.read_text())
+    projects.save_files(projects.TUTORIAL, tmp_path)
+    schema, settings = tmp_path / "schema.py", tmp_path / "pyproject.toml"
+
+    with serve(grpc_port=None) as server:
+        projects.run(generate, tmp_path)
+        projects.run(start, tmp_path, server.url)
+
+        schema.write_text(schema.read_text() + 'SCHEMA[0]["properties"].append({"name": "likes", "dataType": ["int"]})')
+        settings.write_text(re.sub(r"required = .*", advice, settings.read_text()))
+        projects.run(generate, tmp_path)
+
+        projects.run(start, tmp_path, server.url)  # a warning would change its output
+
+    assert "likes" in tmp_path.joinpath("library.py").read_text()
 
 
 def test_quoted_code_is_in_its_file():

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 import logging
 import runpy
@@ -14,6 +15,7 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
+from tests.docs import cheat_sheet, projects
 from tests.releases import stored_library
 from tests.releases.releases import HERE, RELEASES, changes, lost_names
 from tests.support.pages import blocks, serve_with_stand_ins, shown_output, uses_library
@@ -185,6 +187,22 @@ def failures_of(page, url, capsys):
         printed, shown = capsys.readouterr().out.splitlines(), list(shown_output(code))
         if shown and printed != shown:
             yield f"{page.name}:{line}", f"shows {shown}, prints {printed}"
+
+
+@pytest.mark.tools
+@pytest.mark.parametrize("page", sorted(HERE.glob("*/tutorial.md")), ids=lambda page: page.parent.name)
+def test_the_commands_of_its_tutorial_print_what_it_shows(page, tmp_path):
+    projects.follow(page, tmp_path, left_out=("mypy mistakes.py",))  # the texts of errors may change
+
+
+@pytest.mark.parametrize("page", sorted(HERE.glob("*/cheat-sheet.md")), ids=lambda page: page.parent.name)
+def test_each_line_of_its_cheat_sheet_does_its_task(page, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    with serve_with_stand_ins() as server:
+        results = asyncio.run(cheat_sheet.run_page(page, server.url))
+
+    cheat_sheet.assert_tasks_are_done(results)
 
 
 def test_its_file_opens_and_can_be_written(release, unpack):

@@ -1,13 +1,15 @@
 """Warnings: codes, categories, the line they are reported at, and no effect on the standard library's module."""
 
+import re
 import subprocess
 import sys
 import warnings
 
 import pytest
 
-from tests.support.tools import run_python
-from weaviate.warnings import _Warnings
+from tests.support.paths import ROOT
+from tests.support.tools import generated_module, run_python
+from weaviate.warnings import WeaviateWarning, _Warnings
 
 CODED = [
     ("Auth001", UserWarning, _Warnings.auth_with_anon_weaviate, ()),
@@ -23,6 +25,7 @@ UNCODED = [
     (DeprecationWarning, _Warnings.class_name_missing, ("class_name",)),
     (DeprecationWarning, _Warnings.beacon_without_class, ("weaviate://localhost/1",)),
     (RuntimeWarning, _Warnings.batch_restarted, ()),
+    (RuntimeWarning, _Warnings.weaviate_client_installed, ("3.26.7",)),
     (UserWarning, _Warnings.filter_replaced, ()),
 ]
 
@@ -95,3 +98,38 @@ def test_a_filter_of_the_program_silences_one_code():
         _Warnings.manual_batching()
 
     assert [str(warning.message)[:6] for warning in caught] == ["Dep002"]
+
+
+def test_only_deprecations_and_the_warnings_of_v3_lack_our_category():
+    templates = [value for name, value in vars(_Warnings).items() if not name.startswith("_")]
+    of_v3 = [_Warnings.batch_restarted, *(warn for _, _, warn, _ in CODED)]
+
+    others = [each for each in templates if not issubclass(each.category, (WeaviateWarning, DeprecationWarning))]
+
+    assert [each.text for each in others if each not in of_v3] == []
+
+
+def test_no_module_warns_past_the_function_that_sets_the_category():
+    direct_call = re.compile(r"\bwarnings\.warn(_explicit)?\(|from warnings import .*\bwarn\b")
+
+    modules = [path for path in ROOT.glob("weaviate/**/*.py") if direct_call.search(path.read_text("utf-8"))]
+
+    assert modules == [ROOT / "weaviate" / "warnings.py"]
+
+
+def test_as_an_error_our_category_stops_an_update_before_it_erases_values(tmp_path):
+    fields = [{"name": name, "dataType": ["text"]} for name in ("sku", "note")]
+    lines = {"name": "lines", "dataType": ["object[]"], "nestedProperties": fields}
+    shop = generated_module(tmp_path / "warned_shop.py", {"class": "Order", "properties": [lines]}, "--strict")
+
+    with shop.TypedClient(":memory:") as client, warnings.catch_warnings(action="ignore"):
+        warnings.simplefilter("error", WeaviateWarning)
+        client.schema.ensure(shop)
+        uuid = client.data_object.create(shop.Order(lines=[shop.OrderLines(sku="cup", note="fragile")]))
+        [order] = client.query.get(shop.Order, [shop.Order.lines.sku]).do()
+        order.lines.append(shop.OrderLines(sku="tea"))
+
+        with pytest.raises(WeaviateWarning, match="replaces the whole stored list"):
+            client.data_object.update(order)
+
+        assert [line.note for line in client.data_object.get_by_id(uuid, class_name=shop.Order).lines] == ["fragile"]
