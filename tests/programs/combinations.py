@@ -24,6 +24,7 @@ from tests.server.combinations.matrix_scene import Matrix
 from tests.server.combinations.matrix_table import ROWS, TABLE, all_pairs, single_values
 from tests.server.combinations.tenant_owner import DEFINITION
 from tests.server.combinations.workbench import MEMORY, NO_GRAPHQL, workbench
+from tests.server.text_model import serving_model
 from tests.support import servers
 
 
@@ -98,7 +99,7 @@ def main():
         if args.env:
             parser.error("--without-graphql needs the version of a server")
         return run(MEMORY, args)
-    with servers.temporary(args.version, args.env) as server:
+    with serving_model() as model_env, servers.temporary(args.version, args.env | model_env) as server:
         return run(server.url, args)
 
 

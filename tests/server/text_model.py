@@ -14,6 +14,11 @@ def vector_of(text):
     return [byte + 1.0 for byte in zlib.crc32(text.rpartition(" ")[2].encode()).to_bytes(4)]
 
 
+def vectors_of(texts):
+    """The same model as the `vectorizer` of local mode."""
+    return [vector_of(text) for text in texts]
+
+
 def respond(request):
     if request.method == "GET":
         return answer(200, {})

@@ -245,7 +245,7 @@ def _row_keywords(scene, numbers):
         "columns": {"columns": ["sku", "title"]},
         "null": {"null": "n/a"},
     }[cell.option]
-    if cell.vector not in {"none", "field"}:
+    if cell.vector not in {"none", "field", "computed"}:
         keywords["vector"] = _vector_of_rows(scene, numbers)
     if cell.uuid != "own":
         keywords["uuid"] = {

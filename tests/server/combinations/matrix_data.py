@@ -9,14 +9,17 @@ import pandas
 import pyarrow
 import pydantic
 
+from tests.server.text_model import MODULE, vector_of
 from tests.support.definitions import typed
 from weaviate.util import generate_uuid5
 
 _OWN = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+_OF_TITLE = {"vectorizer": {MODULE: {"properties": ["heading", "title"]}}, "vectorIndexType": "hnsw"}
 _VECTOR_SETTINGS = {
     "Plain": {"vectorizer": "none"},
     "Named": {"vectorConfig": {"a": _OWN, "b": _OWN}},
     "Multi": {"vectorConfig": {"m": _OWN | {"vectorIndexConfig": {"multivector": {"enabled": True}}}}},
+    "Computed": {"vectorConfig": {"a": _OWN, "computed": _OF_TITLE}},
 }
 TYPES = dict.fromkeys(["sku", "title", "heading", "note", "kept"], "text") | {"wordCount": "int"}
 CLASSES = {
@@ -58,7 +61,11 @@ class Data:
 
     def old(self, number, tenant):
         values = {"sku": f"k{number}", "title": TITLES[number], "note": "old", "kept": f"{tenant} {number}"}
-        return Stored(values | {"wordCount": number}, self._vectors(number, 1.0))
+        return Stored(values | {"wordCount": number}, self._vectors(number, 1.0) | self.computed_vectors(values))
+
+    def computed_vectors(self, values):
+        """Return the vector that the class's vectorizer gives these values, if it has one."""
+        return {"computed": vector_of(values.get("title") or values["heading"])} if self.kind == "Computed" else {}
 
     def edits(self, number):
         """Return the values that the program gives an object."""
@@ -75,7 +82,7 @@ class Data:
         """Return the vectors that the call passes for an object."""
         vectors = self._vectors(number, 2.0)
         match self.cell.vector:
-            case "none":
+            case "none" | "computed":
                 return {}
             case "named columns":
                 return dict.fromkeys("ab", vectors["a"])
@@ -85,7 +92,12 @@ class Data:
 
     def _vectors(self, number, version):
         first, second = [number + 1.0, version], [version, number + 5.0]
-        return {"Plain": {"": first}, "Named": {"a": first, "b": second}, "Multi": {"m": [first, second]}}[self.kind]
+        return {
+            "Plain": {"": first},
+            "Named": {"a": first, "b": second},
+            "Multi": {"m": [first, second]},
+            "Computed": {"a": first},
+        }[self.kind]
 
 
 def as_argument(vectors):

@@ -80,10 +80,11 @@ COMMON = {
 }
 SINGLE = COMMON | {"level": ["none", "keyword"]}
 BATCH = COMMON | {"level": ["none", "configure", "inherited", "attribute"]}
+# "computed" passes no vector to a class with a vectorizer. "beside computed" passes the other vector of that class.
 ONE_OBJECT = {
     "container": OBJECTS,
     "uuid": ["own", "value", "value over own"],
-    "vector": ["none", "list", "array", "named", "one named", "multi"],
+    "vector": ["none", "list", "array", "named", "one named", "multi", "computed", "beside computed"],
 }
 # A "field" is the value `vector` of a row. A "column" is a property that the keyword `vector` names.
 JOB = BATCH | {

@@ -24,6 +24,7 @@ from tests.server.combinations.matrix_table import (
     container_pairs,
 )
 from tests.server.combinations.workbench import MEMORY, messages, on_real_servers, workbench
+from tests.server.text_model import serving_model
 from tests.support.definitions import typed
 from weaviate.files.sources import FileOptions
 
@@ -76,7 +77,7 @@ def test_the_matrix_has_every_method_that_takes_a_tenant(client):
 def test_a_sample_of_the_matrix_on_a_server(server, version, env):
     cells = random.Random(version).sample([cell for call in TABLE for cell in all_pairs(call, refusals)], 300)
 
-    with workbench(server(version, env).url, list(CLASSES.values())) as bench:
+    with serving_model() as model_env, workbench(server(version, env | model_env).url, list(CLASSES.values())) as bench:
         failures = failing_cells(Matrix(bench), cells)
 
     assert not failures, "\n".join(failures)

@@ -11,6 +11,7 @@ from types import ModuleType
 import pytest
 
 import weaviate
+from tests.server.text_model import vectors_of
 from tests.support.blocking_facade import blocking_client
 from tests.support.servers import NEWEST, WITHOUT_GRAPHQL
 from tests.support.stand_ins import AsyncTransport
@@ -70,7 +71,7 @@ def workbench(address, definitions):
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         models = generated_module(folder / f"{definitions[0]['class'].lower()}_models.py", {"classes": definitions})
         url = "http://localhost" if address == MEMORY else address
-        transport = LocalTransport() if address == MEMORY else HttpTransport(ServerUrl.parse(url))
+        transport = LocalTransport(vectorizer=vectors_of) if address == MEMORY else HttpTransport(ServerUrl.parse(url))
         wire = Wire(stack.enter_context(closing(transport)))
         clients = {
             "blocking": stack.enter_context(weaviate.Client(url, transport=wire)),
