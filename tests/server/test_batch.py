@@ -284,6 +284,20 @@ def test_vectors_are_indexed_after_waiting_for_it(server, version, shards):
         assert near.do() == {"data": {"Get": {"Queued": [{"number": 0}]}}}
 
 
+@pytest.mark.parametrize("version", VERSIONS)
+def test_waiting_covers_the_vectors_of_an_upsert_and_skips_a_deleted_class(server, version):
+    rows = [{"number": number, "vector": [number, 1]} for number in range(20)]
+    with weaviate.Client(server(version, env={"ASYNC_INDEXING": "true"}).url) as client:
+        for name in "Deleted", "Upserted":
+            client.batch.update_objects(name, rows, uuid="number", upsert=True)
+        client.schema.delete_class("Deleted")
+
+        client.batch.wait_for_vector_indexing()
+
+        near = client.query.get("Upserted", "number").with_near_vector({"vector": [0, 1]}).with_limit(1)
+        assert near.do() == {"data": {"Get": {"Upserted": [{"number": 0}]}}}
+
+
 def test_an_import_can_be_run_again(client, articles):
     rows = [{"number": number, "embedding": [number, 1]} for number in range(57)] + [{"number": float("nan")}]
 

@@ -6,6 +6,8 @@ import inspect
 import pickle
 import sys
 import weakref
+from dataclasses import replace
+from functools import partial
 from types import ModuleType, SimpleNamespace
 
 import httpx
@@ -15,9 +17,19 @@ import weaviate_graphql.tables
 
 import weaviate
 from tests.support.loopback import Loopback, respond
-from tests.support.stand_ins import META, URL, ScriptedTransport, answer, client_of
+from tests.support.stand_ins import (
+    META,
+    URL,
+    AsyncTransport,
+    ScriptedLocalMode,
+    ScriptedTransport,
+    answer,
+    client_of,
+    serving,
+)
 from tests.support.web_servers import free_port
 from weaviate.connect import startup
+from weaviate.connect.transport import Deadline
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateStartUpError
 
 SECRET = "s3cr3t"
@@ -353,6 +365,58 @@ def test_a_copy_has_the_credentials_and_nothing_of_the_batch():
     assert twin.timeout_config == (7, 7)
     assert twin._connection.server_version == "1.39.0"
     assert (client.batch.num_objects(), twin.batch.num_objects()) == (1, 0)
+
+
+def pickled(client):
+    return pickle.loads(pickle.dumps(client))
+
+
+@pytest.mark.parametrize(
+    ("duplicate", "is_asyncio"),
+    [(pickled, False), (copy.deepcopy, False), (copy.copy, False), (copy.copy, True)],  # only `Client` can be pickled
+)
+def test_a_copy_keeps_only_the_consistency_level_of_the_batch(duplicate, is_asyncio):
+    client = weaviate.AsyncClient(URL, transport=AsyncTransport(scripted())) if is_asyncio else client_over(scripted())
+    defaults = client.batch.settings
+    client.batch.configure(batch_size=7, consistency_level="ALL", raise_on_error=True, callback=lambda _: None)
+
+    twins = [
+        duplicate(client),
+        duplicate(duplicate(client)),
+        duplicate(client.with_options(tenant="north")),
+        duplicate(client).with_options(tenant="north"),
+    ]
+
+    assert [twin.batch.settings for twin in twins] == [replace(defaults, consistency_level="ALL")] * 4
+
+
+def test_a_consistency_level_that_a_copy_has_reset_stays_reset():
+    client = client_over(scripted())
+    client.batch.configure(consistency_level="ALL")
+    twin = pickled(client)
+
+    twin.batch.consistency_level = None
+
+    assert pickled(twin).batch.consistency_level is None
+    assert client.batch.consistency_level == "ALL"
+
+
+def test_a_pickled_client_imports_updates_and_deletes_with_its_consistency_level():
+    server = ScriptedLocalMode()
+    config = weaviate.Config(query_api="graphql")
+    with (
+        serving(partial(server.send, deadline=Deadline())) as url,
+        weaviate.Client(url, additional_config=config) as client,
+    ):
+        client.batch.configure(consistency_level="ALL")
+
+        with pickled(client) as twin:
+            twin.batch.import_objects([{"number": 1}], "Article")
+            twin.batch.update_objects("Article", {"number": 2}, all_objects=True)
+            twin.batch.delete_objects("Article", {"path": ["number"], "operator": "Equal", "valueNumber": 2})
+
+    with_level = {request.method for request in server.requests if "consistency_level=ALL" in request.target}
+    assert with_level >= {"POST", "PATCH", "DELETE"}
 
 
 def test_a_copy_of_a_client_on_the_network_works():

@@ -3,7 +3,9 @@
 import csv
 import json
 import warnings
+from dataclasses import make_dataclass
 from datetime import datetime
+from typing import Any
 from uuid import UUID
 
 import openpyxl
@@ -11,6 +13,7 @@ import pandas as pd
 import polars as pl
 import pyarrow as pa
 import pyarrow.parquet as pq
+import pydantic
 
 from tests.support.definitions import typed
 
@@ -48,6 +51,7 @@ class Library:
 
 
 FORMS = ["dicts", "generator", "pandas", "polars", "parquet", "jsonl", "csv", "xlsx"]
+OBJECT_FORMS = ["dataclass", "pydantic", "typed"]
 IDS = [str(UUID(int=number)) for number in range(1, 5)]
 CHECKSUM = "0123456789abcdef0123456789abcdef"
 
@@ -58,8 +62,20 @@ def cell_of(value, form):
     return json.dumps(value) if isinstance(value, list) else value
 
 
-def written(rows, form, folder):
-    """Return rows with the same keys as a source."""
+def as_objects(rows, form, model):
+    if form == "typed":
+        return [model(**{"uuid" if name == "id" else name: value for name, value in row.items()}) for row in rows]
+    if form == "dataclass":
+        kind = make_dataclass("Row", list(rows[0]))
+    else:
+        kind = pydantic.create_model("Row", **dict.fromkeys(rows[0], (Any, ...)))
+    return [kind(**row) for row in rows]
+
+
+def written(rows, form, folder, model=None):
+    """Return rows with the same keys as a source. The form "typed" needs the typed class `model`."""
+    if form in OBJECT_FORMS:
+        return as_objects(rows, form, model)
     in_memory = {"dicts": list, "generator": iter, "pandas": pd.DataFrame, "polars": pl.DataFrame}
     if form in in_memory:
         return in_memory[form](rows)

@@ -1,0 +1,128 @@
+"""What an update of a typed object sends to a second tenant or uuid, and which stored object it reaches."""
+
+import copy
+
+import pytest
+
+import weaviate
+from tests.support.definitions import ONE, TWO, prop, stored
+from tests.support.expiring_classes import typed
+from tests.support.stand_ins import URL, ScriptedLocalMode, answer
+
+DEFINITION = {
+    "class": "Folder",
+    "vectorizer": "none",
+    "multiTenancyConfig": {"enabled": True},
+    "properties": [
+        prop("name", "text"),
+        prop("readers", "text[]"),
+        prop("quota", "object", nestedProperties=[prop("payer", "text"), prop("size", "int")]),
+        prop("links", "Folder"),
+    ],
+}
+Folder = typed(DEFINITION)
+PLACES = [("north", ONE), ("north", TWO), ("south", ONE)]
+
+
+@pytest.fixture
+def server():
+    return ScriptedLocalMode()
+
+
+@pytest.fixture
+def client(server):
+    with weaviate.Client(URL, transport=server, additional_config=weaviate.Config(retry=None)) as client:
+        client.schema.create_class(DEFINITION)
+        client.schema.add_class_tenants(Folder, ["north", "south"])
+        for number, (tenant, uuid) in enumerate(PLACES):
+            values = {"name": "plans", "readers": [f"user {number}"], "quota": {"payer": f"user {number}"}}
+            client.data_object.create(values, Folder, uuid, tenant=tenant)
+        yield client
+
+
+@pytest.fixture
+def folder(client):
+    return client.data_object.get_by_id(ONE, class_name=Folder, tenant="north")
+
+
+def values_at(client, tenant, uuid=ONE):
+    return stored(client, "Folder", tenant=tenant)[uuid]
+
+
+def append_reader(folder):
+    folder.readers.append("support")
+
+
+def add_readers(folder):
+    folder.readers += ["support"]
+
+
+def rebuild_readers(folder):
+    folder.readers = [*folder.readers, "support"]
+
+
+def change_quota(folder):
+    folder.quota.size = 5
+
+
+def rebuild_quota(folder):
+    folder.quota = type(folder.quota)(payer=folder.quota.payer, size=5)
+
+
+@pytest.mark.parametrize("edit", [append_reader, add_readers, rebuild_readers, change_quota, rebuild_quota])
+@pytest.mark.parametrize(("tenant", "uuid"), PLACES[1:], ids=["another uuid", "another tenant"])
+def test_a_value_that_was_built_from_a_read_one_is_not_repeated(client, folder, edit, tenant, uuid):
+    before = values_at(client, tenant, uuid)
+    edit(folder)
+    folder.name = "shared"
+    client.data_object.update(folder)
+
+    with pytest.warns(UserWarning, match=r"This Folder .* leaves out Folder\.(readers|quota)\. "):
+        client.data_object.update(folder, uuid=uuid, tenant=tenant)
+
+    assert values_at(client, tenant, uuid) == before | {"name": "shared"}
+
+
+@pytest.mark.parametrize("upsert", [False, True])
+def test_an_update_of_rows_does_not_repeat_it_either(client, folder, upsert):
+    rebuild_readers(folder)
+    change_quota(folder)
+    client.batch.update_objects(Folder, [folder])
+
+    with pytest.warns(UserWarning, match=r"leaves out Folder\.quota, Folder\.readers\. "):
+        client.batch.update_objects(Folder, [folder], upsert=upsert, tenant="south")
+
+    assert values_at(client, "north")["readers"] == ["user 0", "support"]
+    assert values_at(client, "south")["readers"] == ["user 2"]
+
+
+def test_a_list_that_has_only_the_program_s_items_is_repeated(client, folder):
+    folder.readers = ["sales"]
+    folder.readers.append("support")
+
+    for tenant in "north", "south":
+        client.data_object.update(folder, tenant=tenant)
+
+    assert values_at(client, "south")["readers"] == ["sales", "support"]
+
+
+def test_the_write_of_a_copy_does_not_count_for_its_original(client, folder):
+    folder.name = "shared"
+    twin = copy.copy(folder)
+    twin.name = "private"
+    client.data_object.update(twin, tenant="south")
+
+    for tenant in "north", "south":
+        client.data_object.update(folder, tenant=tenant)
+
+    assert values_at(client, "south")["name"] == "shared"
+
+
+def test_a_failed_lookup_of_its_uuid_does_not_create_an_object_under_its_key(client, server, folder):
+    server.answers[f"{ONE}?tenant=south"] = answer(500)
+
+    with pytest.warns(UserWarning, match="not updated"):
+        result = client.batch.update_objects(Folder, [folder], uuid=Folder.name, upsert=True, tenant="south")
+
+    assert [item.status for item in result.failed] == [500]
+    assert list(stored(client, "Folder", tenant="south")) == [ONE]

@@ -1,0 +1,129 @@
+"""Which vectors a typed object brings along when an import or an upsert copies it."""
+
+import pytest
+
+import weaviate
+from tests.server.text_model import MODULE, vector_of, vectors_of
+from tests.support.definitions import ONE, prop
+from tests.support.expiring_classes import typed
+from tests.support.stand_ins import URL, ScriptedLocalMode, answer
+
+OLD, NEW = [1.0, 2.0, 3.0, 4.0], [5.0, 6.0, 7.0, 8.0]
+
+
+@pytest.fixture
+def server():
+    return ScriptedLocalMode(vectorizer=vectors_of)
+
+
+@pytest.fixture
+def client(server):
+    with weaviate.Client(URL, transport=server) as client:
+        yield client
+
+
+def definition(module, *names):
+    """Return a class whose vectors have these names, or with the unnamed vector."""
+    named = {name: {"vectorizer": {module: {}}, "vectorIndexType": "flat"} for name in names}
+    return {
+        "class": "Reply",
+        "multiTenancyConfig": {"enabled": True},
+        "properties": [prop("text", "text"), prop("votes", "int")],
+        **({"vectorConfig": named} if names else {"vectorizer": module}),
+    }
+
+
+def read_reply(client, module, *names):
+    """Create the class, and return an object from the north whose vectors are all `OLD`."""
+    client.schema.create_class(definition(module, *names))
+    client.schema.add_class_tenants("Reply", ["north", "south"])
+    client.data_object.create({"text": "yes"}, "Reply", ONE, dict.fromkeys(names, OLD) or OLD, tenant="north")
+    (reply,) = client.data_object.iterate(typed(definition(module, *names)), include=["vector"], tenant="north")
+    return reply
+
+
+def vectors_in_south(client):
+    (item,) = client.data_object.iterate("Reply", include=["vector"], tenant="south")
+    named = item.get("vectors") or {}
+    return [named[name] for name in sorted(named)] or [item["vector"]]
+
+
+with_one_vector = pytest.mark.parametrize("names", [[], ["default"], ["body"]], ids=str)
+
+
+@with_one_vector
+@pytest.mark.parametrize("is_saved", [False, True])
+def test_an_upsert_embeds_an_edited_text(client, names, is_saved):
+    reply = read_reply(client, MODULE, *names)
+    reply.text = "no"
+    if is_saved:
+        client.data_object.update(reply)
+
+    client.batch.update_objects("Reply", [reply], upsert=True, tenant="south")
+
+    assert vectors_in_south(client) == [vector_of("no")]
+
+
+@pytest.mark.parametrize(("module", "name", "value"), [(MODULE, "votes", 1), ("none", "text", "no")])
+def test_an_upsert_keeps_a_vector_that_is_not_computed_from_the_edit(client, module, name, value):
+    reply = read_reply(client, module)
+    setattr(reply, name, value)
+
+    client.batch.update_objects("Reply", [reply], upsert=True, tenant="south")
+
+    assert vectors_in_south(client) == [OLD]
+
+
+@with_one_vector
+@pytest.mark.parametrize("by_name", [False, True])
+def test_an_upsert_keeps_the_vector_that_was_written_with_the_edited_text(client, names, by_name):
+    reply = read_reply(client, MODULE, *names)
+    reply.text = "no"
+    client.data_object.update(reply, vector={names[0]: NEW} if by_name and names else NEW)
+
+    client.batch.update_objects("Reply", [reply], upsert=True, tenant="south")
+
+    assert vectors_in_south(client) == [NEW]
+
+
+def test_a_write_renews_only_its_own_vector_and_takes_a_copy_of_it(client):
+    reply = read_reply(client, "none", "body", "topic")
+    buffer = list(NEW)
+    client.data_object.update(reply, vector={"body": buffer})
+    buffer.reverse()
+
+    client.batch.import_objects([reply], "Reply", tenant="south")
+
+    assert vectors_in_south(client) == [NEW, OLD]
+
+
+def test_an_import_stores_the_vector_that_an_earlier_import_gave(client):
+    reply = read_reply(client, "none")
+    client.batch.import_objects([reply], "Reply", uuid=lambda item: item.uuid, vector=[NEW], tenant="north")
+
+    client.batch.import_objects([reply], "Reply", tenant="south")
+
+    assert vectors_in_south(client) == [NEW]
+
+
+def test_an_import_keeps_a_vector_that_only_an_outdated_typed_class_takes_for_computed(client):
+    read_reply(client, "none")
+    outdated = typed(definition(MODULE))
+    replies = list(client.data_object.iterate(outdated, include=["vector"], tenant="north"))
+
+    client.batch.import_objects(replies, outdated, tenant="south")
+
+    assert vectors_in_south(client) == [OLD]
+
+
+def test_the_removal_of_a_source_text_stays_unsaved_if_only_its_placeholder_was_written(client, server):
+    reply = read_reply(client, MODULE)
+    reply.text = None
+    server.answers['"text":null'] = answer(422)
+    with pytest.warns(UserWarning, match="not updated"):
+        client.batch.update_objects("Reply", [reply], tenant="north")
+    server.answers.clear()
+
+    client.batch.update_objects("Reply", [reply], tenant="north")
+
+    assert client.data_object.get_by_id(ONE, class_name="Reply", tenant="north")["properties"] == {}

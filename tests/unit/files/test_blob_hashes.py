@@ -1,0 +1,117 @@
+"""What each write does with the hash that was read from a `blobHash` property."""
+
+import pytest
+
+from tests.support.definitions import ONE, TWO, prop, stored
+from tests.support.expiring_classes import typed
+from tests.unit.files.inputs import FORMS, OBJECT_FORMS, written
+
+DEFINITION = {
+    "class": "Photo",
+    "vectorizer": "none",
+    "properties": [prop("title", "text"), prop("image", "blobHash"), prop("width", "int")],
+}
+Photo = typed(DEFINITION)
+BLOB = "cGljdHVyZQ=="
+WARNING = "image has a hash in place of its blob"
+
+
+@pytest.fixture
+def client(either_client):
+    either_client.schema.create_class(DEFINITION)
+    either_client.data_object.create({"title": "old", "image": BLOB}, Photo, ONE)
+    return either_client
+
+
+@pytest.fixture
+def photo(client):
+    return client.data_object.get_by_id(ONE, class_name=Photo)
+
+
+def write_whole(client, call, photo):
+    """Store a typed object under the uuid `TWO`."""
+    photo.uuid = TWO
+    match call:
+        case "create":
+            client.data_object.create(photo)
+        case "replace":
+            client.data_object.replace(photo, upsert=True)
+        case "batch":
+            with client.batch as batch:
+                batch.add_data_object(photo)
+        case "import":
+            client.batch.import_objects([photo], Photo)
+        case "upsert":
+            client.batch.update_objects(Photo, [photo], upsert=True)
+
+
+@pytest.mark.parametrize("call", ["create", "replace", "batch", "import", "upsert"])
+def test_a_whole_write_of_a_read_object_warns_before_it_writes_and_the_blob_helps(client, photo, call):
+    with pytest.raises(UserWarning, match=WARNING):
+        write_whole(client, call, photo)
+    assert list(stored(client, "Photo")) == [ONE]
+
+    photo.image = BLOB
+    write_whole(client, call, photo)
+
+    photos = stored(client, "Photo")
+    assert photos[TWO] == photos[ONE]
+
+
+def test_a_read_object_without_a_hash_is_replaced_without_a_warning(client, photo):
+    photo.title = photo.image
+    photo.image = None
+
+    client.data_object.replace(photo)
+
+    assert stored(client, "Photo") == {ONE: {"title": photo.title}}
+
+
+def test_updates_of_a_read_object_keep_the_hash(client, photo):
+    client.batch.update_objects(Photo, photo, all_objects=True)
+    photo.title = "new"
+    client.data_object.update(photo)
+    photo.width = 640
+    client.batch.update_objects(Photo, [photo], upsert=True)
+
+    assert stored(client, "Photo") == {ONE: {"title": "new", "width": 640, "image": photo.image}}
+
+
+@pytest.mark.parametrize("form", [*FORMS, "dataclass", "pydantic"])
+def test_an_update_of_rows_leaves_out_a_hash_and_sends_a_blob(client, photo, form, tmp_path):
+    client.data_object.create({"title": "old"}, Photo, TWO)
+    rows = [{"id": ONE, "title": "new", "image": photo.image}, {"id": TWO, "title": "new", "image": BLOB}]
+
+    client.batch.update_objects("Photo", written(rows, form, tmp_path))
+
+    assert list(stored(client, "Photo").values()) == [{"title": "new", "image": photo.image}] * 2
+
+
+def test_an_update_by_a_filter_leaves_out_a_hash(client, photo):
+    client.batch.update_objects("Photo", {"title": "new", "image": photo.image}, all_objects=True)
+
+    assert stored(client, "Photo") == {ONE: {"title": "new", "image": photo.image}}
+
+
+def test_an_upsert_creates_a_row_without_its_hash(client, photo):
+    client.batch.update_objects(Photo, [{"id": TWO, "title": "new", "image": photo.image}], upsert=True)
+
+    assert stored(client, "Photo")[TWO] == {"title": "new"}
+
+
+@pytest.mark.parametrize("form", FORMS + OBJECT_FORMS)
+def test_an_import_warns_of_a_hash_before_it_writes(client, photo, form, tmp_path):
+    rows = written([{"id": ONE, "title": "new", "image": photo.image}], form, tmp_path, Photo)
+
+    with pytest.raises(UserWarning, match=WARNING):
+        client.batch.import_objects(rows, Photo)
+
+    assert stored(client, "Photo") == {ONE: {"title": "old", "image": photo.image}}
+
+
+def test_the_null_of_a_database_dump_is_no_blob(client, photo, tmp_path):
+    rows = [{"id": ONE, "width": 640, "image": BLOB}, {"id": TWO, "width": r"\N", "image": r"\N"}]
+
+    client.batch.import_objects(written(rows, "csv", tmp_path), Photo)
+
+    assert stored(client, "Photo") == {ONE: {"width": 640, "image": photo.image}, TWO: {}}
