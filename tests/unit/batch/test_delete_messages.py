@@ -3,7 +3,7 @@
 import pytest
 
 import weaviate
-from tests.support.cluster import CLASS, DELETION, Asked, error
+from tests.support.cluster import CLASS, DELETION, READY, Asked, error
 from tests.support.stand_ins import URL, answer
 from tests.unit.conditions.calls import FIRST
 from tests.unit.conditions.faults import BEFORE, TWO, NodeWithFaults
@@ -157,3 +157,11 @@ def test_the_key_of_a_tenant_is_told_of_a_shard_that_has_failed(failed):
     results = node_of_one_tenant(respond).delete()
 
     assert (results["failed"], [item["status"] for item in results["objects"] or ()]) == (failed, ["FAILED"] * failed)
+
+
+def test_a_dry_run_on_two_replicas_checks_that_the_node_is_ready():
+    node = Node(settings={"replicationConfig": {"factor": 2}})
+
+    node.delete(dry_run=True)
+
+    assert node.asked[-1].kind == READY
