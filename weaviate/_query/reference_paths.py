@@ -61,6 +61,11 @@ class ReferencePath(NamedTuple):
         """The number of cross-references between a row and the targets."""
         return len(self.classes)
 
+    @property
+    def starts_at_hits(self) -> bool:
+        """True if the path starts at the hits of a group. Only then does it have keys that are no cross-references."""
+        return len(self.keys) > self.depth
+
 
 def reference_paths(
     parent: SelectedField, keys: tuple[str, ...] = (), classes: tuple[str, ...] = ()

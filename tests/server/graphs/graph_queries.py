@@ -63,7 +63,12 @@ class DrawnQuery:
             near["targetVectors"] = ["face"]
         limit = dice.randint(1, 6)
         offset = dice.randint(0, 2)
-        match self.clause:
+        if self.clause == "groups":
+            self.builder.with_group_by(["topic"], 2, 20)
+            clause = dice.choice(["all by vector", "all by vector", "bm25", "hybrid"])
+        else:
+            clause = self.clause
+        match clause:
             case "page":
                 self.builder.with_sort({"path": ["number"], "order": "desc"}).with_limit(limit).with_offset(offset)
                 self.numbers = self.numbers[::-1][offset : offset + limit]
@@ -74,8 +79,8 @@ class DrawnQuery:
                 self.builder.with_bm25("word").with_limit(20)
             case "hybrid":
                 self.builder.with_hybrid("word", vector=[1, 0], target_vectors=near.get("targetVectors")).with_limit(20)
-            case "groups":
-                self.builder.with_near_vector(near).with_group_by(["topic"], 2, 20)
+            case "all by vector":
+                self.builder.with_near_vector(near)
             case _:
                 self.builder.with_limit(20)
 

@@ -6,12 +6,12 @@ import pytest
 
 import weaviate
 from tests.server.graphs import help_desk
-from tests.server.graphs.help_desk import AUTHOR_AND_ASSIGNEE, TEAM, TICKETS, person, tickets
+from tests.server.graphs.help_desk import AUTHOR_AND_ASSIGNEE, TEAM, TICKETS, link, person, tickets
 from tests.support import local_mode
 from tests.support.definitions import rows, rows_in, uid
 from tests.support.servers import NEWEST, with_roles
 from weaviate._core.arguments import release_numbers
-from weaviate._core.server_faults import SHARED_TARGET
+from weaviate._core.server_faults import CLASSES_IN_HITS, SHARED_TARGET
 from weaviate.rbac import Permissions
 
 pytestmark = pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")
@@ -85,6 +85,41 @@ def test_the_hits_of_a_group_get_their_references(desk):
 
     bosses = [hit["tester"][0]["boss"] for hit in row["_additional"]["group"]["hits"]]
     assert bosses == [[help_desk.team_of(TICKETS + n - 1)] for n in range(TICKETS)]
+
+
+def hits_by_number(client, *fields):
+    """Return the hits of a vector search in which each ticket has its own group."""
+    query = client.query.get("DeskTicket", [f"_additional {{ group {{ hits {{ {' '.join(fields)} }} }} }}"])
+    found = rows(query.with_near_vector({"vector": [1, 0]}).with_group_by(["number"], TICKETS, 1))
+    return [hit for row in found for hit in row["_additional"]["group"]["hits"]]
+
+
+@pytest.fixture
+def by_graphql(connect, back_end):
+    """A client that uses GraphQL if the server has it."""
+    return connect(additional_config=weaviate.Config(query_api="auto" if back_end.env else "graphql"))
+
+
+def test_a_hit_that_is_the_target_of_an_earlier_hit_gets_its_references(desk, by_graphql):
+    desk.schema.property.create("DeskTicket", {"name": "blocks", "dataType": ["DeskTicket"]})
+    desk.data_object.update({"blocks": link("DeskTicket", 1)}, "DeskTicket", uid(0))
+    blocked = f"blocks {{ ... on DeskTicket {{ {person('author', 'name')} }} }}"
+
+    hits = hits_by_number(by_graphql, blocked, person("author", TEAM))
+
+    assert [hit["author"] for hit in hits] == [[help_desk.team_of(n)] for n in range(TICKETS)]
+
+
+def test_a_hit_gets_its_targets_of_all_selected_classes(desk, by_graphql, back_end):
+    desk.schema.property.create("DeskTicket", {"name": "owners", "dataType": ["DeskPerson", "DeskTeam"]})
+    desk.data_object.create({"name": "support"}, "DeskTeam", uid(99))
+    desk.data_object.update({"owners": link("DeskTeam", 99)}, "DeskTicket", uid(0))
+    owners = "owners { ... on DeskPerson { name } ... on DeskTeam { name } }"
+
+    assert hits_by_number(by_graphql, owners)[0] == {"owners": [{"name": "support"}]}
+    if not (back_end.is_local or back_end.env):
+        is_lost = hits_by_number(by_graphql.with_options(repairs=False), owners)[0] == {"owners": None}
+        assert is_lost == CLASSES_IN_HITS.is_in(release_numbers(desk.get_meta()["version"]))
 
 
 def test_a_key_needs_no_more_permissions_than_for_the_plain_query(server):
