@@ -1,4 +1,4 @@
-"""The docstrings that editors show for the typed clients, in the package's stubs and in a user's stub.
+"""The docstrings that editors show for the typed clients, in the package's stubs and in a user's generated files.
 
 At run time, these clients are `Client` and `AsyncClient`. So `help()` shows the typed examples of those classes.
 """
@@ -28,16 +28,8 @@ For a generated module `library` with the multi-tenant class `Note`::
 """'''
 
 
-def typed_client_docstring(prefix: str, checks: str) -> str:
-    """Return the docstring of `TypedClient`. `prefix` is "Async" or empty, and `checks` says what checkers find."""
-    return _filled(_TYPED_CLIENT, prefix, checks=checks)
-
-
-def tenant_client_docstring(prefix: str) -> str:
-    """Return the docstring of `TenantClient`. `prefix` is "Async" or empty."""
-    return _filled(_TENANT_CLIENT, prefix)
-
-
-def _filled(template: str, prefix: str, **texts: str) -> str:
-    async_, await_ = ("async ", "await ") if prefix else ("", "")
-    return indent(template.format(prefix=prefix, async_=async_, await_=await_, **texts), "    ")
+def client_docstring(name: str, checks: str = "on which type checkers report a forgotten tenant") -> str:
+    """Return the indented docstring of `TypedClient`, `TenantClient` or one of their asyncio versions."""
+    template = _TENANT_CLIENT if name.endswith("TenantClient") else _TYPED_CLIENT
+    prefix, async_, await_ = ("Async", "async ", "await ") if name.startswith("Async") else ("", "", "")
+    return indent(template.format(prefix=prefix, async_=async_, await_=await_, checks=checks), "    ")

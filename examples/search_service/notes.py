@@ -110,9 +110,41 @@ verify = wv.Verifier(
 
 if typing.TYPE_CHECKING:
     AsyncTenantClient = wv.strict.AsyncTenantClient
+    """The result of `client.with_options(tenant=...)`, for annotations.
+
+    For a generated module `library` with the multi-tenant class `Note`::
+
+        acme: library.AsyncTenantClient = client.with_options(tenant="acme")
+        notes = await acme.query.get(Note).do()
+    """
     AsyncTypedClient = wv.strict.AsyncTypedClient
+    """`weaviate.AsyncClient`, on which type checkers report a forgotten tenant.
+
+    For a generated module `library` with the class `Article`::
+
+        async with library.AsyncTypedClient(":memory:") as client:
+            await client.schema.ensure(library)
+            await client.data_object.create(Article(title="Tides", word_count=1200))
+            articles = await client.query.get(Article).with_where(Article.word_count > 1000).do()
+    """
     TenantClient = wv.strict.TenantClient
+    """The result of `client.with_options(tenant=...)`, for annotations.
+
+    For a generated module `library` with the multi-tenant class `Note`::
+
+        acme: library.TenantClient = client.with_options(tenant="acme")
+        notes = acme.query.get(Note).do()
+    """
     TypedClient = wv.strict.TypedClient
+    """`weaviate.Client`, on which type checkers report a forgotten tenant.
+
+    For a generated module `library` with the class `Article`::
+
+        with library.TypedClient(":memory:") as client:
+            client.schema.ensure(library)
+            client.data_object.create(Article(title="Tides", word_count=1200))
+            articles = client.query.get(Article).with_where(Article.word_count > 1000).do()
+    """
     NoteProperty: typing.TypeAlias = typing.Literal["body", "digest", "source", "tags", "title", "writtenAt"]
     NoteSort: typing.TypeAlias = dict[str, typing.Any]
     NoteWhere: typing.TypeAlias = dict[str, typing.Any]

@@ -9,7 +9,7 @@ from weaviate_codegen.classes.module import literal
 from weaviate_codegen.classes.schema import is_plain
 from weaviate_codegen.classes.stub_dicts import kind_of
 from weaviate_codegen.classes.stub_tables import Tables
-from weaviate_codegen.client_docstrings import tenant_client_docstring, typed_client_docstring
+from weaviate_codegen.client_docstrings import client_docstring
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -60,7 +60,7 @@ def _known_selection(classes: Sequence[Class]) -> str:
 def _clients(prefix: str, classes: Sequence[Class]) -> Iterator[str]:
     rest = f"[_{prefix}RestT_co_]"
     yield f"class {prefix}TypedClient(resources.{prefix}CheckedClient{rest}):"
-    yield typed_client_docstring(prefix, "whose calls are checked against the schema")
+    yield client_docstring(f"{prefix}TypedClient", "whose calls are checked against the schema")
     for attribute in "backup", "cluster", "schema":
         yield f"    {attribute}: resources.{prefix}Checked{attribute.title()}[_KnownName]"
     yield from _resources_for_objects(prefix, is_ready=not any(item.multi_tenant for item in classes))
@@ -68,7 +68,7 @@ def _clients(prefix: str, classes: Sequence[Class]) -> Iterator[str]:
     yield f"    def __with_tenant__(self) -> {prefix}TenantClient{rest}: ..."
     yield f"    def __without_tenant__(self) -> {prefix}TypedClient{rest}: ..."
     yield f"\nclass {prefix}TenantClient({prefix}TypedClient{rest}):"
-    yield tenant_client_docstring(prefix)
+    yield client_docstring(f"{prefix}TenantClient")
     yield from _resources_for_objects(prefix, is_ready=True)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate_codegen.client_docstrings import tenant_client_docstring, typed_client_docstring
+from weaviate_codegen.client_docstrings import client_docstring
 from weaviate_codegen.stubs.resources import RESOURCES
 from weaviate_codegen.stubs.signatures import Checker, overloads
 
@@ -51,11 +51,11 @@ def client_classes(sources: Sources) -> Iterator[str]:
             options.without("tenant"),
         ]
         yield f"\nclass {prefix}TypedClient({plain}):"
-        yield typed_client_docstring(prefix, "on which type checkers report a forgotten tenant") + "\n"
+        yield client_docstring(f"{prefix}TypedClient") + "\n"
         yield from _resources(sources, prefix, "NeedsNoTenant", "queries.TenantMissing, queries.Ready")
         yield from overloads(forms, Checker.OTHERS)
         yield f"\nclass {prefix}TenantClient({typed}):"
-        yield tenant_client_docstring(prefix) + "\n"
+        yield client_docstring(f"{prefix}TenantClient") + "\n"
         yield from _resources(sources, prefix, "TypedClass", "queries.Ready")
 
 
