@@ -1,0 +1,296 @@
+"""The oracle: what a drawn query must return, when it must warn, and when it may be refused.
+
+docs/reference/query-rules.md and server-faults.md describe these rules for users.
+"""
+
+from collections import Counter, defaultdict
+from operator import attrgetter
+
+import pytest
+
+from tests.server.clauses.clause_table import GROUPS, VECTOR_SEARCHES
+from tests.server.combinations.workbench import check
+
+SECOND_SEARCH_ERRORS = ["the query already has", "only one search", "use with_hybrid", "give one of them"]
+
+RESHAPING = ["with_autocut", "with_boost", "with_group_by", "with_mmr"]
+"""The clauses after which the rows are not simply a page of the matches."""
+
+
+# Warnings and errors
+
+
+def required_warning(draft):
+    """Return words of the warning that a query must give because a clause has no effect, or None."""
+    if len(draft.searches) > 1:
+        return "runs only one search"
+    if not draft.searches and draft.has("with_autocut", "with_group_by"):
+        return "works only with a search"
+    if draft.boost_filter and draft.boost_filter.needs_index:
+        return "a boost compares only the whole value"
+    return None
+
+
+def announced_faults(draft):
+    """Yield words of the warnings about bugs of the server. A query that gives one may have a wrong result."""
+    if draft.offset and draft.has("with_autocut"):
+        yield "applies autocut to each page"
+    if draft.offset and draft.group:
+        yield "groups other objects for each page"
+    if draft.max_distance and draft.has("with_boost"):
+        yield "only after the boost has chosen the page"
+    if draft.filters and draft.has("with_hybrid") and not draft.depth:
+        yield "ignores the filter of this aggregate"
+    if draft.shelf.name == "ShardedOffer" and draft.object_limit:
+        yield "applies the object limit to each shard"
+    if draft.shelf.name == "ShardedOffer" and draft.group and draft.limit:
+        yield "each shard counts only its own most frequent values"
+
+
+def allowed_warnings(draft):
+    """Yield words of the other warnings that a query may give. They excuse no wrong result."""
+    if draft.has("with_where") and draft.has("and_where"):
+        yield "with_where"
+    if draft.offset and draft.keyword and not draft.depth:
+        yield "Give all pages the same depth"
+
+
+def allowed_errors(draft):
+    """Yield words of the errors with which the client or the server may refuse a query for objects."""
+    if len(draft.searches) > 1:
+        yield from SECOND_SEARCH_ERRORS
+    if draft.depth and draft.has("with_after", "with_group_by", "with_mmr", "with_sort"):
+        yield "with depth can't be combined"
+    if draft.cursor and not is_plain_cursor(draft):
+        yield "after"
+    if draft.sort_keys and draft.has("with_bm25", "with_hybrid", "with_boost", "with_group_by", "with_mmr"):
+        yield "sort"
+    if draft.mmr_limit and not draft.has("with_hybrid", *VECTOR_SEARCHES):
+        yield "mmr needs a vector search"
+    if draft.group and not draft.searches:
+        yield "groupBy needs a search"
+
+
+def is_plain_cursor(draft):
+    return bool(draft.limit) and not (draft.searches or draft.filters or draft.sort_keys or draft.offset)
+
+
+def allowed_errors_of_aggregate(draft):
+    if len(draft.searches) > 1:
+        yield from [*SECOND_SEARCH_ERRORS, "an aggregate with bm25"]
+    if draft.object_limit and not (draft.vector or draft.depth or draft.has("with_hybrid")):
+        yield "objectLimit"
+    if draft.vector and not (draft.object_limit or draft.max_distance):
+        yield "objectLimit"
+    if len(draft.searched_vectors) > 1:
+        yield "Name a vector of the class"
+
+
+def is_countable(draft):
+    if draft.has(*VECTOR_SEARCHES, "with_autocut", "with_group_by", "with_mmr"):
+        return False
+    return bool(draft.depth) or not draft.has("with_hybrid")
+
+
+# Rows
+
+
+def matches(draft):
+    """Return the objects on all pages, ignoring a depth. Those of a vector search are in the order of distance."""
+    offers = list(draft.shelf.offers.values())
+    for where in draft.filters:
+        offers = [offer for offer in offers if where.matches(offer)]
+    if draft.keyword:
+        offers = [offer for offer in offers if draft.keyword in offer.headline]
+    if draft.max_distance:
+        offers = [offer for offer in offers if draft.distance(offer) <= draft.max_distance]
+    if draft.vector:
+        offers.sort(key=draft.distance)
+    return offers
+
+
+def total(draft):
+    return len(matches(draft)[: draft.depth])
+
+
+def is_ordered(draft):
+    """Return False if the query may return any of its matches."""
+    if draft.shelf.name == "ShardedOffer" and draft.group and draft.has("with_autocut"):
+        return False  # the server does not always cut the merged groups at the same place
+    return bool(draft.searches) or draft.has("with_sort", "with_after")
+
+
+def stocks(offers):
+    """Return a short name for each object, for the text of a failure."""
+    return [offer.stock for offer in offers]
+
+
+def sorted_by(offers, keys):
+    """Sort as the server does: a missing value is the lowest."""
+    for name, order in reversed(keys):
+        missing = [offer for offer in offers if getattr(offer, name) is None]
+        others = [offer for offer in offers if offer not in missing]
+        others.sort(key=attrgetter(name), reverse=order == "desc")
+        offers = others + missing if order == "desc" else missing + others
+    return offers
+
+
+def check_rows(draft, found):
+    """Check which objects a query has returned, and their order."""
+    check("rows that don't match", set(stocks(found)) - set(stocks(matches(draft))), set())
+    check("different rows", len(set(stocks(found))), len(found))
+    check("order", stocks(found), stocks(in_final_order(draft, found)))
+    if draft.has(*RESHAPING):
+        check_reshaped_rows(draft, found)
+    else:
+        check_page(draft, found)
+
+
+def in_final_order(draft, offers):
+    """Sort by the clause that the server applies last. Keep the order where Python can't tell it."""
+    if draft.has("with_rerank"):
+        return sorted(offers, key=lambda offer: -len(offer.headline))
+    if draft.has("with_mmr"):
+        return offers
+    if draft.boost_filter:
+        return sorted(offers, key=lambda offer: not draft.boost_filter.matches(offer))
+    if draft.has("with_boost"):
+        return sorted_by(offers, [("stock", "desc")])
+    if draft.sort_keys and not draft.group:
+        return sorted_by(offers, draft.sort_keys)
+    if draft.vector:
+        return sorted(offers, key=draft.distance)
+    if draft.cursor:
+        return sorted_by(offers, [("uuid", "asc")])
+    return offers
+
+
+def page_size(draft):
+    if draft.limit:
+        return draft.limit
+    has_low_default = draft.has("with_offset") and not (draft.depth or draft.max_distance)
+    return 10 if has_low_default else 100
+
+
+def check_page(draft, found):
+    offers = matches(draft)[: draft.depth]
+    end = draft.offset + page_size(draft)
+    if draft.cursor:
+        offers = [offer for offer in sorted_by(offers, [("uuid", "asc")]) if offer.uuid > draft.cursor]
+    if draft.vector:  # only the nearest objects are sorted
+        offers = offers[:end]
+    page = sorted_by(offers, draft.sort_keys)[draft.offset : end]
+    check("number of rows", len(found), len(page))
+    if is_page_known(draft):
+        check("page", set(stocks(found)), set(stocks(page)))
+
+
+def is_page_known(draft):
+    """Return False if the page depends on keyword scores, or on the candidates of each vector or shard."""
+    if draft.has("with_bm25", "with_hybrid") or len(draft.searched_vectors) > 1:
+        return False
+    if draft.vector and draft.sort_keys and draft.shelf.name == "ShardedOffer":
+        return False
+    return is_ordered(draft)
+
+
+def check_reshaped_rows(draft, found):
+    most = GROUPS if draft.group else draft.mmr_limit or draft.limit or 100
+    assert len(found) <= most, f"too many rows: {len(found)}"
+    assert found or draft.offset or not matches(draft), "no rows"
+    if draft.group:
+        check("different groups", len({getattr(offer, draft.group) for offer in found}), len(found))
+    if is_cut_known(draft):
+        nearest = matches(draft)[: draft.limit or 10]
+        kept = rows_before_jump([draft.distance(offer) for offer in nearest])
+        check("rows after autocut", set(stocks(found)), set(stocks(nearest[:kept])))
+
+
+def is_cut_known(draft):
+    """Return True if autocut is all that changes the nearest objects of one vector."""
+    if draft.has("with_boost", "with_group_by", "with_mmr", "with_offset", "with_sort") or draft.max_distance:
+        return False
+    return bool(draft.vector) and len(draft.searched_vectors) == 1
+
+
+def rows_before_jump(distances):
+    """Return the first position at which the distances peak above the line from the first to the last."""
+    if len(distances) < 3:
+        return len(distances)
+    slope = (distances[-1] - distances[0]) / (len(distances) - 1)
+    heights = [distance - slope * position for position, distance in enumerate(distances)]
+    for position in range(1, len(heights) - 1):
+        if heights[position] > max(heights[position - 1], heights[position + 1]):
+            return position
+    is_last_a_peak = heights[-1] > max(heights[-3:-1])
+    return len(heights) - 1 if is_last_a_peak else len(heights)
+
+
+# Values
+
+
+def check_values(shelf, items, names):
+    """Check properties of typed objects, or of the results of `into`."""
+    for item in items:
+        offer = shelf.offers[item.uuid]
+        for name in names:
+            if name == "sold_by":
+                check(name, [seller.full_name for seller in item.sold_by], [offer.seller])
+            else:
+                check(name, getattr(item, name), getattr(offer, name))
+
+
+def check_additional_values(draft, items):
+    for item in items:
+        offer = draft.shelf.offers[item.uuid]
+        values = item.additional
+        check("tenant", values.tenant, draft.shelf.tenant)
+        if draft.additional == "vector":
+            check("vector", list(values.vector), offer.vectors[None])
+        if draft.additional == "named vector" and not draft.group:
+            check("named vector", list(values.vectors[draft.target]), offer.vectors[draft.target])
+        if draft.additional == "distance" and draft.vector:
+            check("distance", values.distance, pytest.approx(draft.distance(offer), abs=1e-3))
+        if draft.has("with_generate") and not draft.has_grouped_task:
+            check("generated text", values.generate.single.split()[:2], ["About", offer.topic_name])
+    if draft.has_grouped_task:
+        prompt = "".join(item.additional.generate.grouped or "" for item in items if item.additional.generate)
+        topics = {draft.shelf.offers[item.uuid].topic_name for item in items}
+        check("sources of the grouped task", {topic for topic in topics if topic in prompt}, topics)
+
+
+# Aggregates
+
+
+def parts_with_own_limit(draft):
+    """Return the number of searches or shards that may each add up to the object limit, without a warning."""
+    shards = 3 if draft.shelf.name == "ShardedOffer" else 1
+    if not draft.object_limit or draft.depth:
+        return 1
+    if draft.has("with_hybrid"):
+        return 2 * shards
+    return shards if draft.group else 1  # the client can't tell from small groups
+
+
+def check_bounds(draft, rows):
+    """Check the count of an aggregate whose object limit applies to several parts."""
+    count = sum(row.count for row in rows)
+    assert count <= draft.object_limit * parts_with_own_limit(draft), f"too many objects: {count}"
+    assert draft.limit or count >= min(draft.object_limit, total(draft)), f"too few objects: {count}"
+
+
+def check_metrics(draft, rows, offers):
+    """Check that the rows of an aggregate describe these objects."""
+    model = draft.model
+    groups = defaultdict(list)
+    for offer in offers:
+        groups[getattr(offer, draft.group) if draft.group else None].append(offer)
+    rows = [row for row in rows if row.count]
+    check("number of groups", len(rows), min(len(groups), draft.limit or 100))
+    for row in rows:
+        members = groups[row[getattr(model, draft.group)] if draft.group else None]
+        check("count", row.count, len(members))
+        check("sum", row[model.stock.agg.sum], sum(stocks(members)))
+        if draft.has("with_fields"):
+            facets = {each.value: each.occurs for each in row[model.topic_name.agg.top_occurrences(9)]}
+            check("facets", facets, Counter(offer.topic_name for offer in members))

@@ -1,0 +1,306 @@
+"""Each clause of a query: how to draw its arguments, and what they mean.
+
+To cover a new clause, add a method of the same name to `Draft`, and list it in the tables below. The method notes the
+clause's meaning in an attribute, and a rule in `clause_rules.py` checks that meaning.
+"""
+
+import base64
+import math
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import partialmethod
+
+from tests.search.modules import embedding
+from tests.server.clauses.offers import SELLERS, SERVER_NAMES, SIZE, TOPICS, VECTOR_NAMES, WORDS, draw_vector
+
+MEDIA_SEARCHES = [f"with_near_{kind}" for kind in ("audio", "depth", "image", "imu", "thermal", "video")]
+VECTOR_SEARCHES = ["with_near_vector", "with_near_object", "with_near_text", *MEDIA_SEARCHES]
+SEARCHES = ["with_bm25", "with_hybrid", *VECTOR_SEARCHES]
+
+SHARED_CLAUSES = ["with_where", "and_where", "with_limit", "with_argument", "with_tenant"]
+GET_CLAUSES = [
+    *SHARED_CLAUSES,
+    "with_additional",
+    "with_after",
+    "with_alias",
+    "with_autocut",
+    "with_boost",
+    "with_consistency_level",
+    "with_generate",
+    "with_group_by",
+    "with_mmr",
+    "with_offset",
+    "with_rerank",
+    "with_sort",
+]
+AGGREGATE_CLAUSES = [*SHARED_CLAUSES, "with_fields", "with_group_by_filter", "with_meta_count", "with_object_limit"]
+
+GROUPS = 3
+
+
+@dataclass
+class Clause:
+    """A call of a method, with the arguments for a typed query, and those for a query with strings and dicts."""
+
+    method: str
+    typed: tuple
+    plain: tuple
+    keywords: dict
+
+    def __str__(self):
+        arguments = [repr(getattr(value, "content", value)) for value in self.typed]
+        arguments += [f"{name}={value!r}" for name, value in self.keywords.items()]
+        return f".{self.method}({', '.join(arguments)})"
+
+
+@dataclass
+class Filter:
+    typed: object
+    matches: Callable
+    needs_index: bool = False
+
+
+def comparisons(draw, shelf):
+    """Return the filters that a boost accepts."""
+    model = shelf.model
+    number = draw.randrange(SIZE // 2)
+    topic = draw.choice(TOPICS)
+    word = draw.choice(WORDS)
+    uuid = draw.choice(list(shelf.offers))
+    return [
+        Filter(model.stock > number, lambda offer: offer.stock > number),
+        Filter(model.price < 70.0, lambda offer: offer.price is not None and offer.price < 70),
+        Filter(model.topic_name == topic, lambda offer: offer.topic_name == topic),
+        Filter(model.topic_name != topic, lambda offer: offer.topic_name != topic),
+        Filter((model.stock > 3) & ~(model.stock > 20), lambda offer: 3 < offer.stock <= 20),
+        Filter(model.headline.has_words(word), lambda offer: word in offer.headline, needs_index=True),
+        Filter(model.uuid == uuid, lambda offer: offer.uuid == uuid, needs_index=True),
+        Filter(model.tags.length > 1, lambda offer: len(offer.tags) > 1, needs_index=True),
+        Filter(shelf.seller.uuid == SELLERS["ada"], lambda offer: offer.seller == "ada", needs_index=True),
+    ]
+
+
+def all_filters(draw, shelf):
+    model = shelf.model
+    uuids = draw.sample(list(shelf.offers), 12)
+    return [
+        *comparisons(draw, shelf),
+        Filter(model.headline.like("ti*"), lambda offer: "tide" in offer.headline),
+        Filter(model.price.is_null(), lambda offer: offer.price is None),
+        Filter(model.tags.contains_any(["red"]), lambda offer: "red" in offer.tags),
+        Filter(model.uuid.contains_any(uuids), lambda offer: offer.uuid in uuids),
+    ]
+
+
+class Draft:
+    """A drawn query. `clauses` has its calls, and the other attributes say what the calls mean."""
+
+    def __init__(self, draw, shelf, methods):
+        self.draw = draw
+        self.shelf = shelf
+        self.model = shelf.model
+        self.target = draw.choice(VECTOR_NAMES) if shelf.tenant else None
+        self.client_tenant = shelf.tenant
+        self.clauses = []
+        self.filters = []
+        self.sort_keys = []
+        self.keyword = self.depth = None
+        self.vector = self.max_distance = None
+        self.searched_vectors = [self.target]
+        self.limit = self.object_limit = self.mmr_limit = self.cursor = None
+        self.offset = 0
+        self.group = self.boost_filter = self.additional = None
+        self.has_grouped_task = False
+        for method in methods:
+            getattr(self, method)()
+
+    def __str__(self):
+        return f"{self.shelf.name}{''.join(map(str, self.clauses))}"
+
+    def has(self, *methods):
+        """Return True if the query has any of these clauses."""
+        return any(clause.method in methods for clause in self.clauses)
+
+    @property
+    def searches(self):
+        return [clause.method for clause in self.clauses if clause.method in SEARCHES]
+
+    def distance(self, offer):
+        """Return the distance of an object in the vector search. The distances of several vectors add up."""
+        return sum(cosine_distance(self.vector, offer.vectors[name]) for name in self.searched_vectors)
+
+    def _add(self, method, *typed, plain=None, **keywords):
+        given = {name: value for name, value in keywords.items() if value is not None}
+        self.clauses.append(Clause(method, typed, plain or typed, given))
+
+    def _any_spelling(self, name):
+        """Return a property as an expression, by its Python name, or by its name on the server."""
+        return self.draw.choice([getattr(self.model, name), name, SERVER_NAMES[name]])
+
+    # Filters
+
+    def with_where(self):
+        where = self.draw.choice(all_filters(self.draw, self.shelf))
+        self.filters = [where]
+        self._add("with_where", where.typed, plain=[where.typed.content])
+
+    def and_where(self):
+        where = self.draw.choice(all_filters(self.draw, self.shelf))
+        self.filters.append(where)
+        self._add("and_where", where.typed, plain=[where.typed.content])
+
+    def with_tenant(self):
+        self.client_tenant = self.draw.choice([None, "north", "south"])
+        self._add("with_tenant", self.shelf.tenant)
+
+    # Searches
+
+    def with_bm25(self):
+        self.keyword = self.draw.choice(WORDS)
+        depth = self._draw_depth()
+        properties = [self._any_spelling("headline")]
+        self._add("with_bm25", self.keyword, properties, plain=[self.keyword, ["title"]], depth=depth)
+
+    def with_hybrid(self):
+        word = self.draw.choice(WORDS)
+        vector = draw_vector(self.draw)
+        self._add("with_hybrid", word, alpha=0.45, vector=vector, target=self.target, depth=self._draw_depth())
+
+    def _draw_depth(self):
+        depth = self.draw.choice([None, None, None, 7, 1000])
+        self.depth = depth or self.depth
+        return depth
+
+    def with_near_vector(self):
+        self.vector = draw_vector(self.draw)
+        if self.target and self.draw.random() < 0.5:
+            self.searched_vectors = VECTOR_NAMES
+            targets = {"targetVectors": VECTOR_NAMES, "combinationMethod": "sum"}
+            self._add("with_near_vector", {"vector": self.vector, "targets": targets})
+        else:
+            self.max_distance = self.draw.choice([None, 0.9])
+            self._add("with_near_vector", self.vector, distance=self.max_distance, target=self.target)
+
+    def with_near_object(self):
+        offer = self.draw.choice(list(self.shelf.offers.values()))
+        self.vector = offer.vectors[self.target]
+        self._add("with_near_object", self.model.ref(offer.uuid), plain=[offer.uuid], target=self.target)
+
+    def with_near_text(self):
+        word = self.draw.choice(WORDS)
+        self.vector = embedding(word)
+        self._add("with_near_text", word)
+
+    def _with_media(self, method):
+        content = base64.b64encode(self.draw.randbytes(6)).decode()
+        self.vector = embedding(content)
+        self._add(method, content, encode=False)
+
+    with_near_audio = partialmethod(_with_media, "with_near_audio")
+    with_near_depth = partialmethod(_with_media, "with_near_depth")
+    with_near_image = partialmethod(_with_media, "with_near_image")
+    with_near_imu = partialmethod(_with_media, "with_near_imu")
+    with_near_thermal = partialmethod(_with_media, "with_near_thermal")
+    with_near_video = partialmethod(_with_media, "with_near_video")
+
+    # Pages
+
+    def with_limit(self):
+        self.limit = self.draw.choice([3, 8, 100])
+        self._add("with_limit", self.limit)
+
+    def with_argument(self):
+        self.limit = 5
+        self._add("with_argument", "limit", self.limit)
+
+    def with_offset(self):
+        self.offset = self.draw.choice([0, 2, 5])
+        self._add("with_offset", self.offset)
+
+    def with_after(self):
+        self.cursor = self.draw.choice(list(self.shelf.offers))
+        self._add("with_after", self.cursor)
+
+    # Order and groups
+
+    def with_sort(self):
+        for name in self.draw.choice([["stock"], ["price"], ["ends_at"], ["topic_name", "stock"]]):
+            order = self.draw.choice(["asc", "desc"])
+            self.sort_keys.append((name, order))
+            key = getattr(self.model, name)
+            typed = key.asc() if order == "asc" else key.desc()
+            self._add("with_sort", typed, plain=[{"path": [SERVER_NAMES[name]], "order": order}])
+
+    def with_boost(self):
+        """Draw a boost whose weight outdoes the search: by a filter, or by the stock."""
+        if self.draw.random() < 0.7:
+            self.boost_filter = self.draw.choice(comparisons(self.draw, self.shelf))
+            boost = {"conditions": [{"filter": self.boost_filter.typed}], "weight": 0.9}
+        else:
+            boost = {"conditions": [{"propertyValue": {"property": self.model.stock}}], "weight": 1.0}
+        self._add("with_boost", boost)
+
+    def with_autocut(self):
+        self._add("with_autocut", 1)
+
+    def with_mmr(self):
+        self.mmr_limit = self.draw.choice([2, 3])
+        self._add("with_mmr", self.mmr_limit)
+
+    def with_rerank(self):
+        self._add("with_rerank", self.model.headline, "long", plain=["title", "long"])
+
+    def with_group_by(self):
+        self.group = "topic_name"
+        self._add("with_group_by", [self._any_spelling(self.group)], GROUPS, 2, plain=[["topicName"], GROUPS, 2])
+
+    # Other values in the rows
+
+    def with_additional(self):
+        if self.draw.random() < 0.5:
+            self.additional = "distance"
+            self._add("with_additional", self.model.additional.distance, plain=["distance"])
+        elif self.target:
+            self.additional = "named vector"
+            typed = self.model.additional.vectors(self.target)
+            self._add("with_additional", typed, plain=[{"vectors": [self.target]}])
+        else:
+            self.additional = "vector"
+            self._add("with_additional", self.model.additional.vector, plain=["vector"])
+
+    def with_generate(self):
+        self.has_grouped_task = self.draw.random() < 0.5
+        if self.has_grouped_task:
+            properties = [self._any_spelling("topic_name")]
+            self._add("with_generate", None, "Sum up", properties, plain=[None, "Sum up", ["topicName"]])
+        else:
+            self._add("with_generate", "About {topicName}")
+
+    # Clauses that must not change the rows
+
+    def with_alias(self):
+        self._add("with_alias", self.draw.choice(["mine", "Seller"]))
+
+    def with_consistency_level(self):
+        self._add("with_consistency_level", self.draw.choice(["ONE", "ALL"]))
+
+    # Only in aggregates
+
+    def with_fields(self):
+        self._add("with_fields", self.model.topic_name.agg.top_occurrences(9))
+
+    def with_meta_count(self):
+        self._add("with_meta_count")
+
+    def with_group_by_filter(self):
+        self.group = self.draw.choice(["topic_name", "is_open"])
+        self._add("with_group_by_filter", [self._any_spelling(self.group)])
+
+    def with_object_limit(self):
+        self.object_limit = self.draw.choice([3, 8])
+        self._add("with_object_limit", self.object_limit)
+
+
+def cosine_distance(first, second):
+    product = sum(a * b for a, b in zip(first, second, strict=True))
+    return 1 - product / math.hypot(*first) / math.hypot(*second)
