@@ -39,7 +39,10 @@ class DrawnQuery:
         self.builder = self._typed_builder(client) if self.is_typed else self._builder_by_name(client)
         if graph.tenant:
             self.builder.with_tenant(graph.tenant)
-        self._add_clause(dice)
+        if clause == "groups":
+            self.builder.with_group_by(["topic"], 2, 20)
+            clause = dice.choice(_searches_with_groups(client))
+        self._add_clause(dice, clause)
 
     def _typed_builder(self, client):
         model = self.models[self.kind]
@@ -57,17 +60,12 @@ class DrawnQuery:
         builder = client.query.get(self.graph.family.class_of(self.kind), [fields])
         return builder.with_where({"path": ["graph"], "operator": "Equal", "valueInt": self.graph.number})
 
-    def _add_clause(self, dice):
+    def _add_clause(self, dice, clause):
         near = {"vector": [1, 0]}
         if self.kind == "Person":
             near["targetVectors"] = ["face"]
         limit = dice.randint(1, 6)
         offset = dice.randint(0, 2)
-        if self.clause == "groups":
-            self.builder.with_group_by(["topic"], 2, 20)
-            clause = dice.choice(["all by vector", "all by vector", "bm25", "hybrid"])
-        else:
-            clause = self.clause
         match clause:
             case "page":
                 self.builder.with_sort({"path": ["number"], "order": "desc"}).with_limit(limit).with_offset(offset)
@@ -108,6 +106,12 @@ class DrawnQuery:
     def _expected(self, **options):
         nodes = [self.graph.nodes[self.kind, number] for number in self.numbers]
         return [self.selection.expected_row(self.graph, node, **options) for node in nodes]
+
+
+def _searches_with_groups(client):
+    if client.get_meta()["version"].startswith("1.24."):
+        return ["all by vector"]  # the others form no groups there, and the client warns
+    return ["all by vector", "all by vector", "bm25", "hybrid"]
 
 
 def _first_difference(found, expected, path="rows"):

@@ -95,9 +95,11 @@ def hits_by_number(client, *fields):
 
 
 @pytest.fixture
-def by_graphql(connect, back_end):
-    """A client that uses GraphQL if the server has it."""
-    return connect(additional_config=weaviate.Config(query_api="auto" if back_end.env else "graphql"))
+def by_graphql(client, connect, back_end):
+    """A client that uses GraphQL if it talks to a real server that has it."""
+    if back_end.is_local or "DISABLE_GRAPHQL" in back_end.env:
+        return client
+    return connect(additional_config=weaviate.Config(query_api="graphql"))
 
 
 def test_a_hit_that_is_the_target_of_an_earlier_hit_gets_its_references(desk, by_graphql):
@@ -110,14 +112,14 @@ def test_a_hit_that_is_the_target_of_an_earlier_hit_gets_its_references(desk, by
     assert [hit["author"] for hit in hits] == [[help_desk.team_of(n)] for n in range(TICKETS)]
 
 
-def test_a_hit_gets_its_targets_of_all_selected_classes(desk, by_graphql, back_end):
+def test_a_hit_gets_its_targets_of_all_selected_classes(desk, by_graphql):
     desk.schema.property.create("DeskTicket", {"name": "owners", "dataType": ["DeskPerson", "DeskTeam"]})
     desk.data_object.create({"name": "support"}, "DeskTeam", uid(99))
     desk.data_object.update({"owners": link("DeskTeam", 99)}, "DeskTicket", uid(0))
     owners = "owners { ... on DeskPerson { name } ... on DeskTeam { name } }"
 
     assert hits_by_number(by_graphql, owners)[0] == {"owners": [{"name": "support"}]}
-    if not (back_end.is_local or back_end.env):
+    if by_graphql is not desk:
         is_lost = hits_by_number(by_graphql.with_options(repairs=False), owners)[0] == {"owners": None}
         assert is_lost == CLASSES_IN_HITS.is_in(release_numbers(desk.get_meta()["version"]))
 
