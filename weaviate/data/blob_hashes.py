@@ -22,14 +22,14 @@ if TYPE_CHECKING:
     from weaviate.types import AnyDict
 
 
-def is_blob_hash(value: str) -> bool:
+def is_blob_hash(value: object) -> bool:
     """Return True if the value of a `blobHash` property is a hash that was read, and not a blob."""
-    return re.fullmatch("[0-9a-f]{64}", value) is not None
+    return isinstance(value, str) and re.fullmatch("[0-9a-f]{64}", value) is not None
 
 
-def warn_of_hash(name: str) -> None:
-    """Warn that a write has a hash for the `blobHash` property `name`."""
-    warn_caller(
+def hash_warning(name: str) -> str:
+    """Return the warning that a write has a hash for the `blobHash` property `name`."""
+    return (
         f"{name} has a hash in place of its blob, and Weaviate hashes it again. "
         "Give the blob, or change the object with an update, which keeps the stored hash."
     )
@@ -42,8 +42,8 @@ def warn_of_read_hashes(data_object: object, properties: AnyDict) -> None:
         from weaviate.classes.record import origin_of
 
         was_read = origin_of(cast("Model", data_object)).was_read
-        if was_read and is_blob_hash(properties.get(name) or ""):
-            warn_of_hash(name)
+        if was_read and is_blob_hash(properties.get(name)):
+            warn_caller(hash_warning(name))
 
 
 @lru_cache(maxsize=1000)

@@ -109,9 +109,36 @@ def test_an_import_warns_of_a_hash_before_it_writes(client, photo, form, tmp_pat
     assert stored(client, "Photo") == {ONE: {"title": "old", "image": photo.image}}
 
 
-def test_the_null_of_a_database_dump_is_no_blob(client, photo, tmp_path):
+def rows_with_late_hashes(photo):
+    return ({"image": BLOB if number < 60 else photo.image} for number in range(120))
+
+
+def test_an_import_warns_once_and_stores_all_rows(client, photo):
+    with pytest.warns(UserWarning, match=WARNING) as warned:
+        result = client.batch.import_objects(rows_with_late_hashes(photo), Photo)
+
+    assert (len(warned), result.stored) == (1, 120)
+
+
+def test_an_import_that_the_warning_ends_accounts_for_every_row_that_it_took(client, photo):
+    rows = rows_with_late_hashes(photo)
+
+    with pytest.raises(UserWarning, match=WARNING) as raised:
+        client.batch.import_objects(rows, Photo)
+
+    result = raised.value.result
+    assert result.stored + len(result.failed) + len(list(rows)) == 120
+    assert {values["image"] for values in stored(client, "Photo").values()} == {photo.image}
+
+
+@pytest.mark.parametrize("is_import", [True, False])
+def test_the_null_of_a_database_dump_is_no_blob(client, photo, tmp_path, is_import):
     rows = [{"id": ONE, "width": 640, "image": BLOB}, {"id": TWO, "width": r"\N", "image": r"\N"}]
+    path = written(rows, "csv", tmp_path)
 
-    client.batch.import_objects(written(rows, "csv", tmp_path), Photo)
+    if is_import:
+        client.batch.import_objects(path, Photo)
+    else:
+        client.batch.update_objects(Photo, path, upsert=True)
 
-    assert stored(client, "Photo") == {ONE: {"width": 640, "image": photo.image}, TWO: {}}
+    assert [values.get("image") for values in stored(client, "Photo").values()] == [photo.image, None]
