@@ -17,7 +17,6 @@ DEFINITION = {
         prop("name", "text"),
         prop("readers", "text[]"),
         prop("quota", "object", nestedProperties=[prop("payer", "text"), prop("size", "int")]),
-        prop("links", "Folder"),
     ],
 }
 Folder = typed(DEFINITION)
@@ -126,3 +125,35 @@ def test_a_failed_lookup_of_its_uuid_does_not_create_an_object_under_its_key(cli
 
     assert [item.status for item in result.failed] == [500]
     assert list(stored(client, "Folder", tenant="south")) == [ONE]
+
+
+def test_a_change_is_not_repeated_for_a_target_that_has_got_it(client, folder):
+    folder.name = "shared"
+    client.data_object.update(folder)
+    client.data_object.update({"name": "newer"}, Folder, ONE, tenant="north")
+
+    client.data_object.update(folder)
+
+    assert values_at(client, "north")["name"] == "newer"
+
+
+def test_an_update_with_a_vector_repeats_nothing(client, folder):
+    folder.name = "shared"
+    client.data_object.update(folder)
+
+    with pytest.warns(UserWarning, match=r"leaves out Folder\.name"):
+        client.data_object.update(folder, vector=[1, 2], tenant="south")
+
+    assert values_at(client, "south")["name"] == "plans"
+
+
+def test_an_update_by_a_filter_sends_the_edits_or_else_all_values(client, folder):
+    before = values_at(client, "south")
+    edited = copy.copy(folder)
+    edited.readers.append("support")
+
+    client.batch.update_objects(Folder, edited, all_objects=True, tenant="south")
+    assert values_at(client, "south") == before | {"readers": ["user 0", "support"]}
+
+    client.batch.update_objects(Folder, folder, all_objects=True, tenant="south")
+    assert values_at(client, "south") == values_at(client, "north")

@@ -97,6 +97,29 @@ def test_a_write_renews_only_its_own_vector_and_takes_a_copy_of_it(client):
     assert vectors_in_south(client) == [NEW, OLD]
 
 
+def test_the_unnamed_vector_does_not_renew_a_named_one_beside_it(client):
+    read_reply(client, "none")
+    client.schema.update_config("Reply", {"vectorConfig": definition("none", "body")["vectorConfig"]})
+    client.data_object.update({}, "Reply", ONE, {"body": OLD}, tenant="north")
+    (reply,) = client.data_object.iterate(typed(client.schema.get("Reply")), include=["vector"], tenant="north")
+    client.data_object.update(reply, vector=NEW)
+
+    client.batch.import_objects([reply], "Reply", tenant="south")
+
+    (item,) = client.data_object.iterate("Reply", include=["vector"], tenant="south")
+    assert (item["vector"], item["vectors"]) == (NEW, {"body": OLD})
+
+
+def test_a_write_renews_a_vector_whose_name_the_typed_class_lacks(client):
+    read_reply(client, "none", "body")
+    (reply,) = client.data_object.iterate(typed(definition("none")), include=["vector"], tenant="north")
+    client.data_object.update(reply, vector={"body": NEW})
+
+    client.batch.import_objects([reply], "Reply", tenant="south")
+
+    assert vectors_in_south(client) == [NEW]
+
+
 def test_an_import_stores_the_vector_that_an_earlier_import_gave(client):
     reply = read_reply(client, "none")
     client.batch.import_objects([reply], "Reply", uuid=lambda item: item.uuid, vector=[NEW], tenant="north")

@@ -8,7 +8,7 @@ import weaviate
 Note = runpy.run_path(str(Path(__file__).parents[1] / "library.py"))["Note"]
 
 client = weaviate.Client(":memory:")
-client.schema.ensure(Note)
+client.schema.create_class({"class": "Note", "multiTenancyConfig": {"enabled": True}})
 client.schema.add_class_tenants(Note, ["north", "south"])
 uuid = client.data_object.create(Note(text="tides"), tenant="north")
 notes = list(client.data_object.iterate(Note, tenant="north"))
