@@ -180,24 +180,34 @@ def check_page(draft, found):
     if draft.vector:  # only the nearest objects are sorted
         offers = offers[:end]
     page = sorted_by(offers, draft.sort_keys)[draft.offset : end]
-    check("number of rows", len(found), len(page))
+    if may_be_short(draft):
+        assert len(found) <= len(page), f"too many rows: {len(found)}"
+    else:
+        check("number of rows", len(found), len(page))
     if is_page_known(draft):
         check("page", set(stocks(found)), set(stocks(page)))
+
+
+def sorts_candidates_of_shards(draft):
+    return bool(draft.vector and draft.sort_keys) and draft.shelf.name == "ShardedOffer"
+
+
+def may_be_short(draft):
+    """Return True if the server can lose rows, because it applies the distance to a page that it has sorted."""
+    return sorts_candidates_of_shards(draft) and bool(draft.max_distance and draft.limit)
 
 
 def is_page_known(draft):
     """Return False if the page depends on keyword scores, or on the candidates of each vector or shard."""
     if draft.has("with_bm25", "with_hybrid") or len(draft.searched_vectors) > 1:
         return False
-    if draft.vector and draft.sort_keys and draft.shelf.name == "ShardedOffer":
-        return False
-    return is_ordered(draft)
+    return is_ordered(draft) and not sorts_candidates_of_shards(draft)
 
 
 def check_reshaped_rows(draft, found):
     most = GROUPS if draft.group else draft.mmr_limit or draft.limit or 100
     assert len(found) <= most, f"too many rows: {len(found)}"
-    assert found or draft.offset or not matches(draft), "no rows"
+    assert found or draft.offset or may_be_short(draft) or not matches(draft), "no rows"
     if draft.group:
         check("different groups", len({getattr(offer, draft.group) for offer in found}), len(found))
     if is_cut_known(draft):
