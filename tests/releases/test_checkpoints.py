@@ -1,6 +1,7 @@
 """A migration that the code of a released version began is finished, wherever that was interrupted."""
 
 import io
+import json
 import os
 import shutil
 import subprocess
@@ -11,8 +12,10 @@ from pathlib import Path
 import pytest
 
 import weaviate
+from tests.server.text_model import MODULE, serving_model, vector_of
 from tests.support.definitions import ONE, THREE, TWO
-from tests.support.migrations import CONVERTED, WANTED
+from tests.support.migrations import CONVERTED, OLD, WANTED
+from tests.support.servers import NEWEST
 from weaviate.exceptions import MigrationError
 
 pytestmark = pytest.mark.tools
@@ -24,6 +27,7 @@ COMMITS = {
     "0.7.0": "1ee997f2",
     "0.8.0": "d6c31c67",
     "0.9.0": "8a7eadad",
+    "0.12.0": "abbe0837",
 }
 PROGRAM = """
 import sys
@@ -199,6 +203,35 @@ with weaviate.Client(path="begun.db") as client:
 
         (item,) = client.data_object.iterate("Article", include=["vector"])
         assert (item["vectors"], class_names(client)) == ({"content": [7.0]}, ["Article_v2"])
+
+
+STUCK_PROGRAM = """
+import json, sys, pytest, weaviate
+from weaviate._server import patience
+
+assert weaviate.__version__ == sys.argv[1]
+patience.LONG_WAITS = 0  # give up at once, and not after minutes
+with weaviate.Client(sys.argv[2]) as client:
+    with pytest.raises(weaviate.exceptions.MigrationError, match="Article is not available"):
+        client.schema.apply(json.loads(sys.argv[3]), alias=False, accept=["writers"])
+"""
+
+
+def test_a_class_that_0_12_0_deleted_and_could_not_create_again_comes_back(server, tmp_path):
+    wanted = OLD | {"vectorizer": "none", "vectorConfig": {"meaning": {"vectorizer": {MODULE: {}}}}}
+    with serving_model() as settings:
+        url = server(NEWEST, settings).url
+        with weaviate.Client(url) as client:
+            client.schema.create_class(OLD)
+            client.data_object.create({"words": "tides"}, "Article", ONE, [7])
+            run_release(tmp_path, "0.12.0", STUCK_PROGRAM, url, json.dumps(wanted))
+            assert class_names(client) == ["Article_migration", "Article_v2"]
+
+            client.schema.apply(wanted, alias=False, accept=["writers"])
+
+            (item,) = client.data_object.iterate("Article", include=["vector"])
+            assert (item["properties"], class_names(client)) == ({"words": "tides"}, ["Article"])
+            assert (item["vector"], item["vectors"]) == ([7], {"meaning": vector_of("tides")})
 
 
 def test_its_copy_follows_a_delete(interrupted, tmp_path):

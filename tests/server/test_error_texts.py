@@ -256,3 +256,16 @@ def test_errors_of_providers(limited, module, status, body, waits):
     assert (single.status_code, error_texts.waits_for(single.text)) == (500, waits)
     assert error_texts.waits_for(result["result"]["errors"]["error"][0]["message"]) == waits
     assert error_texts.concerns_one_item(item_error(result))
+
+
+def test_a_taken_name_proves_a_definition_except_on_1_24(weaviate_server):
+    with api(weaviate_server) as http:
+        name = create_class(http)
+        valid = http.post("/schema", json={"class": name})
+        invalid = http.post("/schema", json={"class": name, "vectorIndexType": "unknown"})
+        http.delete(f"/schema/{name}")
+
+    assert (valid.status_code, invalid.status_code) == (422, 422)
+    assert error_texts.is_class_or_alias_taken(valid.text)
+    assert error_texts.is_class_or_alias_taken(invalid.text) == (weaviate_server.version == "1.24")
+    assert not error_texts.is_of_cluster(invalid.text)

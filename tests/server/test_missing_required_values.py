@@ -55,6 +55,19 @@ def test_a_new_required_property_is_reported_until_the_objects_have_it(client, m
     assert client.schema.apply(module).classes == ()
 
 
+def test_ensure_warns_only_in_the_call_that_adds_a_required_property(client, module_for):
+    client.schema.create_class(letter())
+    client.data_object.create({"title": "Dear Anna"}, "Letter", LAST)
+    module = module_for(letter(declare("likes", "int"), declare("optional", "int")), "Letter.likes")
+
+    with pytest.warns(UserWarning, match=rf"Letter\.likes is required, but .*{LAST}\. .*{WAYS_OUT}") as warned:
+        client.schema.ensure(module)
+    client.schema.ensure(module)
+
+    assert len(warned) == 1
+    assert len(client.schema.get("Letter")["properties"]) == 3
+
+
 def test_a_class_without_objects_gains_a_required_property_in_silence(client, module_for):
     client.schema.create_class(letter())
     module = module_for(letter(declare("likes", "int")), "Letter.*")

@@ -11,6 +11,7 @@ import weaviate
 from tests.support.definitions import typed
 from tests.support.migrations import CONVERTED, FORBIDDEN, OLD, WANTED, Scene, classes, crash_at, each_way
 from tests.support.stand_ins import ScriptedLocalMode
+from tests.support.tools import generated_module
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 pytestmark = pytest.mark.filterwarnings("error")
@@ -154,3 +155,36 @@ def test_a_list_of_classes_or_a_python_class_is_refused_with_the_forms_that_work
         for wanted in (Article, [Article], [OLD]):
             with pytest.raises(TypeError, match=r'the module of your typed classes.*\{"classes": \[\.\.\.\]\}'):
                 getattr(client.schema, method)(wanted)
+
+
+@pytest.fixture
+def requiring_title(tmp_path):
+    return generated_module(tmp_path / "titled_articles.py", WITH_TITLE, "--required=Article.*")
+
+
+def test_a_required_property_that_exists_takes_no_request(requiring_title):
+    scene = Scene("refill")
+    scene.client.schema.ensure(WITH_TITLE)
+    client, requests = worker(scene)
+
+    client.schema.ensure(requiring_title)
+
+    assert [request.target for request in requests] == ["/v1/aliases", "/v1/schema"]
+
+
+def test_an_empty_class_gains_a_required_property_without_a_warning(client, requiring_title):
+    client.schema.ensure(OLD)
+
+    client.schema.ensure(requiring_title)
+
+    assert not client.schema.diff(WITH_TITLE)
+
+
+def test_a_required_property_is_added_without_the_permission_to_read_objects(requiring_title, caplog):
+    scene = Scene("refill")
+    client, _ = worker(scene, lambda request, send: FORBIDDEN if "/objects" in request.target else send(request))
+
+    client.schema.ensure(requiring_title)
+
+    assert not scene.client.schema.diff(WITH_TITLE)
+    assert "could not be checked for required properties" in caplog.text

@@ -8,6 +8,7 @@ import weaviate
 from tests.support.definitions import ONE, TWO
 from tests.support.migrations import OLD, TOKENIZED, WANTED, Crash, classes
 from tests.support.stand_ins import ScriptedLocalMode, answer, connection_over
+from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import MigrationError
 from weaviate.schema import Schema
 
@@ -24,6 +25,9 @@ class Shops(ScriptedLocalMode):
 
     `before` and `after` map a text to an action, which runs at the first request that has this text.
     """
+
+    tick = 1
+    """The milliseconds that a request takes."""
 
     def __init__(self, age):
         self.now = 1_800_000_000_000
@@ -43,7 +47,7 @@ class Shops(ScriptedLocalMode):
         self.act(self.before, text)
         if self.is_killed:
             raise Crash
-        self.now += 1
+        self.now += self.tick
         response = send(request)
         self.act(self.after, text)
         return response
@@ -192,6 +196,60 @@ def test_a_write_through_a_node_whose_clock_is_behind_stays(age):
     shops.apply(accept=["writers"])
 
     assert (shops.words()["west"], classes(shops)) == ({ONE: 7, TWO: 2}, ["Article"])
+
+
+def test_accepting_writers_does_not_accept_old_objects_in_an_inactive_tenant():
+    shops = Shops(DAY)
+    shops.after[FILLED_WEST] = lambda: shops.put("west", {ONE: 7})
+    with pytest.raises(MigrationError, match="--accept writers"):
+        shops.apply()
+    shops.open_old_files()
+    shops.client.schema.update_class_tenants("Article", [Tenant("west", TenantActivityStatus.COLD)])
+
+    with pytest.raises(MigrationError, match=STOP):
+        shops.apply(accept=["writers"])
+
+    assert shops.words("Article_v2") == CONVERTED
+
+
+def test_no_run_advises_deleting_the_class_once_the_copy_is_gone():
+    shops = Shops(DAY)
+    shops.after[FILLED_WEST] = lambda: shops.put("west", {ONE: 7})
+    with pytest.raises(MigrationError, match="--accept writers"):
+        shops.apply()
+    shops.open_old_files({TWO: 2})
+    with pytest.raises(MigrationError, match=STOP):
+        shops.apply(accept=["writers"])
+    shops.client.schema.delete_class("Article_v2")
+
+    shops.apply(accept=["writers"])
+
+    assert (shops.words()["west"], classes(shops)) == ({ONE: 7, TWO: 2}, ["Article"])
+
+
+def test_a_frozen_clock_stops_no_refill():
+    shops = Shops(age=0)
+    shops.tick = 0
+
+    shops.apply()
+
+    assert (shops.words(), classes(shops)) == (CONVERTED, ["Article"])
+
+
+def test_a_copy_that_opens_the_files_of_an_earlier_copy_is_made_again():
+    def open_files_of_the_copy():
+        shops.client.data_object.create({"words": 1}, "Article_v2", ONE, tenant="west")
+
+    shops = Shops(DAY)
+    original = shops.words()
+    shops.after["POST /v1/schema/Article_v2/tenants"] = open_files_of_the_copy
+
+    with pytest.raises(MigrationError, match="Article_v2 had objects and indexes of a deleted class"):
+        shops.apply()
+    assert (shops.words(), classes(shops)) == (original, ["Article", "Article_migration"])
+    shops.apply()
+
+    assert (shops.words(), classes(shops)) == (CONVERTED, ["Article"])
 
 
 class ReplicatedShops(Shops):

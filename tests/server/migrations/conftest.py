@@ -1,0 +1,9 @@
+import pytest
+
+from tests.server.migrations.two_models import serving_models
+
+
+@pytest.fixture(scope="module")
+def models():
+    with serving_models() as models:
+        yield models
