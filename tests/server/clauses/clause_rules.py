@@ -39,7 +39,8 @@ def announced_faults(draft):
         yield "groups other objects for each page"
     if draft.max_distance and draft.has("with_boost"):
         yield "only after the boost has chosen the page"
-    if draft.filters and draft.has("with_hybrid") and not draft.depth:
+    is_filtered = draft.filters or draft.shelf.name == "ExpiringOffer"
+    if is_filtered and draft.has("with_hybrid") and not draft.depth:
         yield "ignores the filter of this aggregate"
     if draft.shelf.name == "ShardedOffer" and draft.object_limit:
         yield "applies the object limit to each shard"
@@ -115,9 +116,14 @@ def total(draft):
 
 def is_ordered(draft):
     """Return False if the query may return any of its matches."""
-    if draft.shelf.name == "ShardedOffer" and draft.group and draft.has("with_autocut"):
-        return False  # the server does not always cut the merged groups at the same place
+    if merges_groups_of_shards(draft):
+        return False
     return bool(draft.searches) or draft.has("with_sort", "with_after")
+
+
+def merges_groups_of_shards(draft):
+    """Return True if the server merges groups. Their choice and order can then differ between requests."""
+    return bool(draft.vector and draft.group) and draft.shelf.name == "ShardedOffer"
 
 
 def stocks(offers):
@@ -150,8 +156,10 @@ def in_final_order(draft, offers):
     """Sort by the clause that the server applies last. Keep the order where Python can't tell it."""
     if draft.has("with_rerank"):
         return sorted(offers, key=lambda offer: -len(offer.headline))
-    if draft.has("with_mmr"):
+    if draft.has("with_mmr") or merges_groups_of_shards(draft):
         return offers
+    if draft.has("with_boost") and draft.sort_keys and offers == sorted_by(offers, draft.sort_keys):
+        return offers  # either of the two can decide
     if draft.boost_filter:
         return sorted(offers, key=lambda offer: not draft.boost_filter.matches(offer))
     if draft.has("with_boost"):
