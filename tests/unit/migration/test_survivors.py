@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 import weaviate
-from tests.support.definitions import ONE, TWO
-from tests.support.migrations import OLD, TOKENIZED, WANTED, Crash, classes
+from tests.support.definitions import ONE, TWO, uid
+from tests.support.migrations import BEFORE_READ_ONLY, OLD, TOKENIZED, WANTED, Crash, classes
 from tests.support.stand_ins import ScriptedLocalMode, answer, connection_over
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import MigrationError
@@ -16,6 +16,8 @@ TENANTS = ["east", "west"]
 CONVERTED = {tenant: {ONE: 1, TWO: 2} for tenant in TENANTS}
 STOP = r"deleted class in the tenant west.*Keep Article_v2.*delete_class\('Article'\)"
 DAY = 86_400
+MANY = {uid(number): "3" for number in range(1, 12)}
+"""More objects than a run remembers for a tenant."""
 ADD_TENANTS = "POST /v1/schema/Article/tenants"
 FILLED_WEST = r"refilled_to\":[\"west"
 
@@ -63,6 +65,11 @@ class Shops(ScriptedLocalMode):
         with self.client.batch as batch:
             for uuid, value in words.items():
                 batch.add_data_object({"words": value}, "Article", uuid, tenant=tenant)
+
+    def replace_object(self, uuid):
+        """Replace an object of the last tenant. The old files then have this creation time."""
+        self.put("west", {uuid: "4"})
+        self.created = self.now
 
     def open_old_files(self, words=None):
         """Give the last tenant objects with the original timestamps. By default, their old values don't show."""
@@ -225,6 +232,37 @@ def test_no_run_advises_deleting_the_class_once_the_copy_is_gone():
     shops.apply(accept=["writers"])
 
     assert (shops.words()["west"], classes(shops)) == ({ONE: 7, TWO: 2}, ["Article"])
+
+
+def test_any_old_object_of_a_large_tenant_stops_a_run():
+    shops = Shops(age=0)
+    shops.put("west", MANY)
+    shops.shift_clock(DAY)
+    shops.after[ADD_TENANTS] = lambda: shops.open_old_files({max(MANY): None})
+
+    with pytest.raises(MigrationError, match=STOP):
+        shops.apply()
+
+
+def test_a_recent_object_among_many_old_ones_stops_a_run():
+    shops = Shops(age=0)
+    shops.put("west", MANY)
+    shops.shift_clock(DAY)
+    shops.replace_object(max(MANY))
+    shops.after[ADD_TENANTS] = lambda: shops.open_old_files({max(MANY): None})
+
+    with pytest.raises(MigrationError, match=STOP):
+        shops.apply()
+
+
+def test_a_recent_object_that_was_replaced_during_the_copy_stops_a_run():
+    shops = Shops(age=1)
+    shops.put("west", MANY)
+    shops.before[BEFORE_READ_ONLY] = lambda: shops.replace_object(ONE)
+    shops.after[ADD_TENANTS] = lambda: shops.open_old_files({ONE: None})
+
+    with pytest.raises(MigrationError, match=STOP):
+        shops.apply(accept=["writers"])
 
 
 def test_a_frozen_clock_stops_no_refill():
