@@ -51,6 +51,10 @@ class Pair:
         self.has_deleted_book = not self.tenants and self.chance(0.2)  # in tenants, references to it are left out
         self.late_property = self.text("late", self.stored[0]) if self.chance(0.4) else None
         """A property that is added between the copy and the switch. The idle tenant is active until then."""
+        if version == "1.24" and self.tenants:
+            # This server deadlocks if a class with `indexNullState` gains a property, and has as many shards as CPUs:
+            # `addProperty` in https://github.com/weaviate/weaviate/blob/v1.24.26/adapters/repos/db/index.go
+            self.late_property = None
 
     def __str__(self):
         changes = [change.__name__ for change in self.changes]
