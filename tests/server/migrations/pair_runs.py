@@ -1,5 +1,7 @@
 """Migrate a drawn pair, and check the rule: `apply` ends with the wanted class and equal data, or deletes nothing."""
 
+import time
+
 from tests.server.migrations.class_pairs import IDLE_TENANT, UNNAMED
 from tests.server.migrations.two_models import DIMENSIONS
 from tests.support.copied_library import contents
@@ -41,13 +43,22 @@ def create_classes(client, pair):
         later_vectors = first.pop("vectorConfig", None) if "vectorizer" in first else None
         client.schema.create_class(first)
         if later_vectors:
-            client.schema.update_config(definition["class"], {"vectorConfig": later_vectors})
-            wait_until_writable(client, definition["class"])
+            add_vectors(client, definition["class"], later_vectors)
     for definition in pair.stored:
         for item in filter(comes_later, definition["properties"]):
             client.schema.property.create(definition["class"], item)
         if pair.tenants:
             client.schema.add_class_tenants(definition["class"], pair.tenants)
+
+
+def add_vectors(client, name, vectors):
+    """Add named vectors, and wait until the client's node has them. It learns of them after the cluster's leader."""
+    client.schema.update_config(name, {"vectorConfig": vectors})
+    give_up = time.monotonic() + 120
+    while not client.rest.schema.objects_get(name, consistency=False).to_dict().get("vectorConfig"):
+        assert time.monotonic() < give_up, f"{name} does not get its vectors"
+        time.sleep(0.01)
+    wait_until_writable(client, name)
 
 
 def comes_later(item):
