@@ -107,9 +107,9 @@ batch.update_objects:upsert         8     9       28        21              37  
 batch.update_objects:where          7     7       25        13              23                        40w
 batch.update_objects:exact          7     7       25        16              29                        44w
 batch.delete_objects                P    5!       3!        2!              2!                         3!
-batch.delete_objects:all            P    10       25        13              28                         34
+batch.delete_objects:all            P    10       25        13              28                         35
 batch.delete_objects:words          P    6!       4!        3!              3!                         4!
-batch.delete_objects:exact          P    13       28        16              31                        45w
+batch.delete_objects:exact          P    13       28        16              31                        47w
 query.get                          3!     2       3!        4!              5!                         5!
 query.multi_get                    3!     2       3!        4!              5!                         5!
 query.aggregate                    3!     2       3!        4!              5!                         5!
@@ -150,10 +150,10 @@ batch.update_objects                        2          2                  2     
 batch.update_objects:upsert                 5          5                  5             3!
 batch.update_objects:where                 12         12                 13            8!w
 batch.update_objects:exact                 12         12                 13            8!w
-batch.delete_objects                        4          4                  4             4!
-batch.delete_objects:all                    4          4                  4             4!
-batch.delete_objects:words                  6          6                  6             5!
-batch.delete_objects:exact                 15         15                 17             4!
+batch.delete_objects                        5          5                  5             4!
+batch.delete_objects:all                    5          5                  5             4!
+batch.delete_objects:words                  7          7                  7             5!
+batch.delete_objects:exact                 17         17                 19             4!
 query.get                                  1?         1?                 1?              1
 query.multi_get                            1?         1?                 1?              1
 query.aggregate                             1          1                  1              1
@@ -194,10 +194,10 @@ batch.update_objects                                  2                     7   
 batch.update_objects:upsert                           5                    17         8                      8
 batch.update_objects:where                          12w                   22w         7                     15
 batch.update_objects:exact                          12w                   22w         7                     15
-batch.delete_objects                                  4                    8!         3                      4
-batch.delete_objects:all                              4                    12         3                      4
-batch.delete_objects:words                            6                   11!         4                      5
-batch.delete_objects:exact                          15w                   27w         6                     15
+batch.delete_objects                                  5                    9!         3                      5
+batch.delete_objects:all                              5                    14         3                      5
+batch.delete_objects:words                            7                   12!         4                      6
+batch.delete_objects:exact                          17w                   30w         6                     17
 query.get                                            1?                    2?         1                      1
 query.multi_get                                      1?                    2?         1                      1
 query.aggregate                                       1                     2         1                      1
