@@ -5,6 +5,7 @@ import sys
 from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
+from unittest.mock import patch
 from urllib.parse import urlparse
 from urllib.request import url2pathname
 
@@ -100,7 +101,9 @@ def opened(name, folder, start, places):
     """Open a program in an editor. It begins with `start`, and each of `places` is a line with a cursor."""
     path = folder / "program.py"
     if name == "jedi":
-        yield JediEditor(path, start)
+        # In a shared cache, one worker can read a file that another is still writing.
+        with patch.object(jedi.settings, "cache_directory", str(folder / ".jedi")):
+            yield JediEditor(path, start)
         return
     paths, python = json.dumps(SOURCES), json.dumps(sys.executable)
     # With `ignore`, pyright does not spend its time on the errors of the unfinished lines.
