@@ -69,6 +69,16 @@ def test_a_node_that_is_not_ready_deletes_if_it_has_a_leader(readiness):
     assert node.objects() == {TWO: BEFORE[TWO]}
 
 
+def test_a_node_that_is_not_ready_answers_a_dry_run_if_it_has_a_leader():
+    node = Node()
+    node.readiness = 503
+
+    preview = node.client.batch.delete_objects(CLASS, FIRST, dry_run=True)
+
+    assert node.steps() == [MESSAGE, READY, REST]
+    assert preview["results"]["matches"] == 1
+
+
 @pytest.mark.parametrize("dry_run", [True, False])
 def test_a_class_without_replicas_needs_no_check(dry_run):
     node = Node(has_replicas=False)

@@ -1,6 +1,8 @@
 """Which stored object a typed object stands for after writes to several tenants, and after imports that skip."""
 
 import pytest
+from weaviate_codegen.classes.module import module
+from weaviate_codegen.classes.schema import read_schema
 
 import weaviate
 from tests.support.definitions import ONE, TWO, prop, stored
@@ -48,6 +50,25 @@ def test_an_object_whose_uuid_was_removed_has_no_original(client, plan):
     client.data_object.create(plan, tenant="south")
 
     assert client.data_object.exists(plan)  # without a warning
+
+
+def test_a_target_without_tenants_has_no_original_in_the_tenant_of_its_source(client):
+    client.schema.property.create(Plan, prop("offer", "Offer"))
+    classes = {"__name__": "plans_and_offers"}
+    exec(module(read_schema(client.schema.get(), {})), classes)
+    plans, offers = classes["Plan"], classes["Offer"]
+    basic = offers(code="basic")
+    client.data_object.create(basic, uuid=ONE)
+    client.data_object.create(plans(offer=[basic]), uuid=ONE, tenant="north")
+    (offer,) = client.data_object.get_by_id(ONE, class_name=plans, tenant="north").offer
+    offer.code = "basic"
+    client.data_object.update(offer)
+    client.data_object.create(offer, uuid=TWO)
+    offer.price = 2
+
+    client.batch.update_objects(offers, [offer], uuid="code")
+
+    assert stored(client, "Offer") == {ONE: {"code": "basic"}, TWO: {"code": "basic", "price": 2}}
 
 
 def test_an_update_by_key_returns_to_the_copy_that_it_has_written(client, plan):
@@ -100,6 +121,17 @@ def test_a_seed_that_was_stored_is_found_by_its_uuid_after_its_key_has_changed(c
     client.batch.update_objects(Offer, [offer], uuid="code", upsert=True)
 
     assert list(stored(client, "Offer").values()) == [{"code": "plus"}]
+
+
+def test_a_seed_that_was_skipped_is_found_by_its_key(client):
+    seed(client, Offer(code="basic"))
+    offer = Offer(code="basic")
+    seed(client, offer)
+    offer.code = "plus"
+
+    client.batch.update_objects(Offer, [offer], uuid="code", upsert=True)
+
+    assert sorted(item["code"] for item in stored(client, "Offer").values()) == ["basic", "plus"]
 
 
 def test_only_a_new_object_takes_the_uuid_of_the_object_for_which_it_is_skipped(client):

@@ -141,6 +141,17 @@ def test_the_definition_of_the_server_counts_more_than_a_typed_class(settings):
     after_a_look_up(client).data_object.create(Article(tags=[""]))
 
 
+def test_a_blank_text_that_was_only_read_gets_no_warning():
+    server = of_version()
+    with pytest.warns(UserWarning, match=BLANK):
+        library(server).data_object.update({"tags": [""]}, "Article", FIRST)
+    client = weaviate.Client(URL, transport=server)
+    article = client.data_object.get_by_id(FIRST, class_name=Article)
+    article.title = "Waves"
+
+    assert client.batch.update_objects(Article, [article]).updated == 1
+
+
 @pytest.mark.parametrize("version", ["1.30.23", "1.37.13", "1.38.5"])
 def test_servers_without_the_bug_get_no_warning(version):
     library(of_version(version)).data_object.create(Article(tags=[""]))
