@@ -36,10 +36,11 @@ class Node(NodeWithFaults):
 
 @pytest.mark.usefixtures("clock")
 @pytest.mark.parametrize("options", [{}, {"all": True}, {"exact": True}, {"dry_run": True}], ids=str)
-def test_a_delete_through_a_cut_off_node_fails(options):
+@pytest.mark.parametrize("readiness", [404, 503])  # a proxy may hide the endpoint
+def test_a_delete_through_a_cut_off_node_fails(options, readiness):
     node = Node()
     node.has_leader = False
-    node.readiness = 503
+    node.readiness = readiness
 
     with pytest.raises(UnexpectedStatusCodeException, match="failed to execute query"):
         node.client.batch.delete_objects(CLASS, TIDES, **options)
@@ -47,10 +48,8 @@ def test_a_delete_through_a_cut_off_node_fails(options):
     assert node.objects() == BEFORE
 
 
-@pytest.mark.parametrize("readiness", [200, 403, 404])  # a proxy may hide the endpoint
-def test_readiness_is_checked_between_the_dry_run_and_the_delete(readiness):
+def test_readiness_is_checked_between_the_dry_run_and_the_delete():
     node = Node()
-    node.readiness = readiness
 
     node.client.batch.delete_objects(CLASS, FIRST)
 
@@ -58,7 +57,7 @@ def test_readiness_is_checked_between_the_dry_run_and_the_delete(readiness):
     assert node.objects() == {TWO: BEFORE[TWO]}
 
 
-@pytest.mark.parametrize("readiness", [500, 503])
+@pytest.mark.parametrize("readiness", [403, 404, 500, 503])
 def test_a_node_that_is_not_ready_deletes_if_it_has_a_leader(readiness):
     node = Node()
     node.readiness = readiness  # as while the container of a model is down
