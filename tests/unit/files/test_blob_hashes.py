@@ -109,6 +109,16 @@ def test_an_import_warns_of_a_hash_before_it_writes(client, photo, form, tmp_pat
     assert stored(client, "Photo") == {ONE: {"title": "old", "image": photo.image}}
 
 
+def test_an_import_warns_only_of_a_hash_that_it_does_not_skip(client, photo):
+    client.batch.import_objects([{"id": ONE, "image": photo.image}], Photo, if_exists="skip")
+
+    with pytest.raises(UserWarning, match=WARNING) as raised:
+        client.batch.import_objects([{"id": TWO, "image": photo.image}], Photo, if_exists="skip")
+
+    assert len(raised.value.result.failed) == 1
+    assert list(stored(client, "Photo")) == [ONE]
+
+
 def rows_with_late_hashes(photo):
     return ({"image": BLOB if number < 60 else photo.image} for number in range(120))
 
