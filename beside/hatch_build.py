@@ -29,7 +29,16 @@ OFFICIAL = "# the official client"
 COMMAND = re.compile(r"(?<![\w./-])(?<!from )weaviate(?= (?:check|copy|export|import|schema|switch)\b)")
 STORED_TEXT = re.compile(r"\w+_MARK = ")
 RENAMED_FOLDERS = ("weaviate/", "weaviate_codegen/")
-RENAMED_PAGES = ("tutorial.md", "cheat-sheet.md", "api/*", "guides/*", "operations/*", "recipes/*", "reference/*")
+RENAMED_PAGES = (
+    "tutorial.md",
+    "cheat-sheet.md",
+    "performance.md",
+    "api/*",
+    "guides/*",
+    "operations/*",
+    "recipes/*",
+    "reference/*",
+)
 LEFT_OUT = ("weaviate/compat.py", "weaviate.py")
 """The stand-in for weaviate-client would replace the official client, and the name `weaviate` is not ours here."""
 
