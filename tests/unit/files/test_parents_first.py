@@ -1,11 +1,13 @@
 """Rows that refer to earlier rows, in an import from a generator and in an upsert."""
 
+import json
+
 import pytest
 
 import weaviate
 from tests.support.definitions import prop, uid
 from tests.support.expiring_classes import typed
-from tests.support.stand_ins import URL, ScriptedLocalMode, answer
+from tests.support.stand_ins import URL, ScriptedLocalMode
 from tests.unit.files.inputs import FORMS, OBJECT_FORMS, written
 
 DEFINITION = {
@@ -118,17 +120,76 @@ def test_an_upsert_reports_an_orphan_and_rows_that_refer_to_each_other(client):
     assert stored_parents(client) == CHAIN
 
 
-@pytest.mark.parametrize(
-    ("upsert", "answers", "attempts"),
-    [(True, {}, 2), (False, {}, 1), (True, {MISSING: answer(422, {"error": [{"message": "invalid"}]})}, 1)],
-    ids=["missing target", "no upsert", "another error"],
-)
-def test_only_an_upsert_with_a_missing_target_is_sent_again(upsert, answers, attempts):
-    server = ScriptedLocalMode(answers=answers)
+@pytest.mark.parametrize("upsert", [True, False])
+def test_a_row_whose_target_no_earlier_row_creates_is_sent_once(upsert):
+    server = ScriptedLocalMode()
     client = with_class(weaviate.Client(URL, transport=server))
     client.data_object.create({}, Category, uid(1))
 
     with pytest.warns(UserWarning, match="1 of 1 object"):
         client.batch.update_objects(Category, rows_of({uid(1): [MISSING]}), upsert=upsert)
 
-    assert sum(MISSING.encode() in (request.content or b"") for request in server.requests) == attempts
+    assert sum(MISSING.encode() in (request.content or b"") for request in server.requests) == 1
+
+
+def test_an_upsert_reports_the_descendants_of_an_orphan(client):
+    with pytest.warns(UserWarning, match="10 of 10 objects were not updated"):
+        client.batch.update_objects(Category, rows_of(CHAIN | {uid(0): [MISSING]}), upsert=True)
+
+
+def batch_sizes(server):
+    return [len(json.loads(each.content)["objects"]) for each in server.requests if "/batch/objects" in each.target]
+
+
+def test_a_generator_sends_a_chain_that_exists_in_one_request():
+    server = ScriptedLocalMode()
+    client = with_class(weaviate.Client(URL, transport=server))
+    client.batch.import_objects(rows_of(CHAIN), Category)
+    server.requests.clear()
+
+    result = client.batch.import_objects(iter(rows_of(CHAIN)), Category)
+
+    assert (result.stored, batch_sizes(server)) == (10, [10])
+
+
+def test_a_generator_repeats_only_the_rows_that_came_too_early_and_only_once():
+    server = ScriptedLocalMode()
+    client = with_class(weaviate.Client(URL, transport=server))
+    rows = rows_of({uid(0): [], uid(1): [uid(0)], uid(2): [MISSING], uid(3): [uid(2)]})
+
+    with pytest.warns(UserWarning, match="2 of 4 objects"):
+        client.batch.import_objects(iter(rows), Category)
+
+    assert batch_sizes(server) == [4, 2]
+
+
+def test_a_generator_does_not_repeat_a_child_that_fails_for_another_reason():
+    server = ScriptedLocalMode()
+    client = with_class(weaviate.Client(URL, transport=server))
+    client.data_object.create({}, Category, uid(0), vector=[1, 2])
+    parent, child = rows_of({uid(0): [], uid(1): [uid(0)]})
+
+    with pytest.warns(UserWarning, match="1 of 2 objects"):
+        client.batch.import_objects(iter([parent, child | {"vector": [1, 2, 3]}]), Category)
+
+    assert batch_sizes(server) == [2]
+
+
+def test_the_later_of_two_rows_of_a_generator_stays(client):
+    rows = rows_of(CHAIN) + rows_of({uid(9): []})
+
+    result = client.batch.import_objects(iter(rows), Category)
+
+    assert result.failed == []
+    assert stored_parents(client) == CHAIN | {uid(9): []}
+
+
+def test_a_block_sends_no_object_before_its_target():
+    server = ScriptedLocalMode()
+    client = with_class(weaviate.Client(URL, transport=server))
+
+    with client.batch as batch:
+        batch.add_data_object(Category(), uuid=uid(0))
+        batch.add_data_object(Category(parent=[uid(0)]), uuid=uid(1))
+
+    assert batch_sizes(server) == [1, 1]
