@@ -14,11 +14,12 @@ from weaviate.local import ProductionWarning, serve
 START = datetime(2024, 1, 1, tzinfo=UTC)
 
 
-def definition(*, has_range_indexes):
+def definition(*, has_range_indexes, shards=1):
     return {
         "class": "Post",
         "vectorizer": "none",
         "invertedIndexConfig": {"indexNullState": True},
+        "shardingConfig": {"desiredCount": shards},
         "properties": [
             prop("slug", "text", tokenization="field"),
             prop("title", "text"),
@@ -50,7 +51,7 @@ def client(request):
         yield stack.enter_context(weaviate.Client(url))
 
 
-def fill(client, size, *, has_range_indexes):
+def fill(client, size, **settings):
     """Store posts, and return them. A fifth of them have no date."""
     draw = random.Random(size)
     posts = [
@@ -63,7 +64,7 @@ def fill(client, size, *, has_range_indexes):
         )
         for number in range(size)
     ]
-    client.schema.create_class(definition(has_range_indexes=has_range_indexes))
+    client.schema.create_class(definition(**settings))
     client.batch.import_objects(posts, Post, uuid=Post.slug, vector=[[1, draw.random()] for _ in posts])
     return posts
 
@@ -121,6 +122,13 @@ def test_everyday_calls_are_right_without_a_warning(client, size, has_range_inde
             check_some(query.do(), matches, 100)
         if not is_range:
             check_some(query.with_limit(2).do(), matches, 2)
+
+
+def test_sorted_pages_of_several_shards_are_right_without_a_warning(client):
+    posts = fill(client, 30, has_range_indexes=False, shards=3)
+
+    for where, is_match in FILTERS.values():
+        check_sorts(client.query.get(Post).with_where(where), [post for post in posts if is_match(post)])
 
 
 @pytest.mark.parametrize("name", ["range", "prefix"])
