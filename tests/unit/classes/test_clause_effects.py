@@ -109,6 +109,10 @@ def test_autocut_without_a_search_warns_in_multi_get(client, query):
         both.do()
 
 
+def test_autocut_that_is_off_needs_no_search(query):
+    assert len(query.with_autocut(0).do()) == 3
+
+
 def aggregate_with_counts(*counts):
     """Return an aggregate with the object limit 5, whose server answers with groups of these sizes."""
     groups = [{"meta": {"count": count}} for count in counts]
@@ -129,8 +133,9 @@ def test_a_grouped_task_takes_python_names(query):
     assert "Sea salt" in dishes[0].additional.generate.grouped
 
 
-def test_the_groups_of_an_aggregate_take_python_names(client):
-    rows = client.query.aggregate(Dish).with_group_by_filter(["menu_text"]).do()
+@pytest.mark.parametrize("names", [["menu_text"], "menu_text"], ids=repr)
+def test_the_groups_of_an_aggregate_take_python_names(client, names):
+    rows = client.query.aggregate(Dish).with_group_by_filter(names).do()
 
     assert {row[Dish.menu_text]: row.count for row in rows} == {"Bread": 2, "Sea salt": 1}
 
