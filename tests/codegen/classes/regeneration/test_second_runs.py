@@ -35,6 +35,15 @@ WITH_SETTING = {
 }
 
 
+@pytest.mark.parametrize("settings", [{}, {"objectTtlConfig": {"enabled": False}}], ids=str)
+def test_check_ignores_what_a_server_keeps_of_an_expiry_that_is_off(project, settings):
+    project.generate(part(TITLE, **settings))
+
+    turned_off = as_on_a_server(part(TITLE, objectTtlConfig=EXPIRY | {"enabled": False}))
+
+    assert project.generate(turned_off, "--check") == (0, "")
+
+
 @pytest.mark.parametrize("setting", WITH_SETTING)
 def test_check_finds_a_setting_that_was_turned_on_on_the_server(project, setting):
     project.generate(PLAIN)
