@@ -46,7 +46,8 @@ print(json.dumps(shown))
 def shown(tmp_path_factory):
     folder = tmp_path_factory.mktemp("notebook")
     write_library(folder)
-    environ = os.environ | {"IPYTHONDIR": str(folder), "XDG_CACHE_HOME": str(folder)}  # workers can't share jedi's cache
+    # Workers can't share the cache of jedi.
+    environ = os.environ | {"IPYTHONDIR": str(folder), "XDG_CACHE_HOME": str(folder)}
     finished = run_python("-m", "IPython", "--no-term-title", "-c", NOTEBOOK, cwd=folder, env=environ)
     assert finished.returncode == 0, finished.stdout + finished.stderr
     return json.loads(finished.stdout)
