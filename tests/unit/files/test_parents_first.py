@@ -152,6 +152,15 @@ def test_a_generator_sends_a_chain_that_exists_in_one_request():
     assert (result.stored, batch_sizes(server)) == (10, [10])
 
 
+def test_a_generator_extends_a_stored_chain(client):
+    client.batch.import_objects(rows_of(CHAIN)[:5], Category)
+
+    result = client.batch.import_objects(iter(rows_of(CHAIN)), Category)
+
+    assert result.stored == len(CHAIN)
+    assert stored_parents(client) == CHAIN
+
+
 def test_a_generator_repeats_only_the_rows_that_came_too_early_and_only_once():
     server = ScriptedLocalMode()
     client = with_class(weaviate.Client(URL, transport=server))
