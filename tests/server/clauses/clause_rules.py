@@ -54,6 +54,12 @@ def allowed_warnings(draft):
         yield "with_where"
     if draft.offset and draft.keyword and not draft.depth:
         yield "Give all pages the same depth"
+    if draft.has("with_hybrid") and not draft.depth and draft.offset + page_size(draft) > 100:
+        yield "ranks only the first 100 results"
+    if draft.has("with_hybrid") and draft.group and draft.limit and not (draft.depth or draft.object_limit):
+        yield "aggregates only the best 100 results"  # a part of the groups does not show the total
+    if draft.filters and draft.limit and not (draft.searches or draft.has("with_offset", "with_sort")):
+        yield "give the first page the offset 0"  # local mode says on purpose that a server picks other matches
 
 
 def allowed_errors(draft):
@@ -73,6 +79,8 @@ def allowed_errors(draft):
 
 
 def is_plain_cursor(draft):
+    if draft.group and draft.shelf.name == "ExpiringOffer":  # groups need the filter that hides expired objects
+        return False
     return bool(draft.limit) and not (draft.searches or draft.filters or draft.sort_keys or draft.offset)
 
 
