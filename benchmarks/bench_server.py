@@ -36,7 +36,7 @@ from benchmarks.server_client import ANSWERS, DIMENSIONS, NEW_CLIENT, NOTES, REP
 from tests.support import servers
 from tests.support.relay import AUTHORITY, Relay
 from weaviate.embedded import EmbeddedDB
-from weaviate.embedded.database import free_ports
+from weaviate.embedded.ports import free_ports
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Mapping, Sequence

@@ -20,7 +20,7 @@ import weaviate
 from benchmarks.harness import Case, environment, print_table
 from tests.support import servers
 from weaviate.embedded import EmbeddedDB
-from weaviate.embedded.database import free_ports
+from weaviate.embedded.ports import free_ports
 
 OBJECTS = int(sys.argv[1]) if len(sys.argv) > 1 else 100_000
 

@@ -14,7 +14,7 @@ import weaviate
 from tests.support import servers
 from tests.support.pages import blocks
 from tests.support.paths import ROOT
-from weaviate.embedded.database import free_ports
+from weaviate.embedded.ports import free_ports
 
 if TYPE_CHECKING:
     from pathlib import Path

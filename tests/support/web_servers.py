@@ -1,10 +1,11 @@
 """Small web servers on loopback, made from `http.server`. `loopback.py` has one that misbehaves."""
 
 import json
-import socket
 import threading
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+from weaviate.embedded.ports import free_ports
 
 
 class WebServer(ThreadingHTTPServer):
@@ -48,6 +49,5 @@ def running(server):
 
 
 def free_port():
-    """Return a port on which nothing listens."""
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        return listener.getsockname()[1]
+    """Return a port on which nothing listens, and which no other test gets for a minute."""
+    return free_ports(1)[0]

@@ -9,6 +9,7 @@ import sys
 import threading
 import time
 import traceback
+from http.server import HTTPServer
 from pathlib import Path
 
 import pytest
@@ -16,6 +17,7 @@ import pytest
 import weaviate
 from tests.support.stand_ins import runs_embedded_server
 from tests.support.tools import environment
+from tests.support.web_servers import QuietHandler, running
 from weaviate.embedded import EmbeddedDB, EmbeddedOptions, process
 from weaviate.exceptions import WeaviateConnectionError, WeaviateStartUpError
 
@@ -248,6 +250,68 @@ def test_a_server_that_listens_on_the_port_is_used(binary, options):
         assert second.process is None
         second.stop()
         assert first.is_ready()
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux is known to keep such a port")
+@runs_embedded_server
+def test_no_other_program_gets_the_chosen_ports_before_the_server_listens(binary, options):
+    chosen = [EmbeddedDB(options).port, int(environment_of(options)["RAFT_PORT"])]
+
+    for port in chosen:
+        with socket.socket() as other, pytest.raises(OSError, match="Address already in use"):
+            other.bind(("127.0.0.1", port))
+
+
+class AlwaysReady(QuietHandler):
+    def do_GET(self):
+        self.send_response(200)
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+
+
+@runs_embedded_server
+@pytest.mark.parametrize("has_run", [False, True])
+def test_a_server_that_took_the_chosen_port_is_not_used(binary, options, monkeypatch, has_run):
+    monkeypatch.setattr("weaviate.embedded.database.SECONDS_TO_RELEASE", 0.1)
+    database = EmbeddedDB(options)
+    if has_run:
+        database.start()
+        database.stop()
+    start = database.ensure_running if has_run else database.start
+
+    with (
+        running(HTTPServer(("127.0.0.1", database.port), AlwaysReady)),
+        pytest.raises(WeaviateStartUpError, match=f"another program has taken port {database.port}"),
+    ):
+        start()
+
+    start()
+    assert is_running(pid_of(options))
+    database.stop()
+
+
+@runs_embedded_server
+def test_a_start_waits_until_a_killed_server_has_closed_the_port(binary, options):
+    database = EmbeddedDB(options)
+    killed = socket.create_server(("127.0.0.1", database.port))
+    threading.Timer(0.2, killed.close).start()
+
+    database.start()
+
+    assert is_running(pid_of(options))
+    database.stop()
+
+
+@runs_embedded_server
+def test_a_second_start_keeps_the_running_server(binary, options):
+    database = EmbeddedDB(options)
+    database.start()
+    first = database.process
+
+    database.start()
+
+    assert database.process is first
+    database.stop()
 
 
 @runs_embedded_server
