@@ -137,6 +137,37 @@ def test_an_upsert_reports_the_descendants_of_an_orphan(client):
         client.batch.update_objects(Category, rows_of(CHAIN | {uid(0): [MISSING]}), upsert=True)
 
 
+def test_an_upsert_does_not_repeat_a_child_that_fails_for_another_reason():
+    server = ScriptedLocalMode()
+    client = with_class(weaviate.Client(URL, transport=server))
+    for number in 0, 1:
+        client.data_object.create({}, Category, uid(number), vector=[1, 2])
+    parent, child = rows_of({uid(0): [], uid(1): [uid(0)]})
+    child |= {"name": "saws", "vector": [1, 2, 3]}
+
+    with pytest.warns(UserWarning, match="1 of 2 objects"):
+        client.batch.update_objects(Category, [parent, child], upsert=True)
+
+    assert sum(b"saws" in (request.content or b"") for request in server.requests) == 1
+
+
+def test_a_skipping_import_looks_up_the_children_of_one_parent_together():
+    def requests_for(count):
+        server = ScriptedLocalMode()
+        client = with_class(weaviate.Client(URL, transport=server))
+        root = Category(name="root")
+        children = [Category(name=f"child {number}", parent=[]) for number in range(count)]
+        for child in children:
+            child.parent.append(root)
+
+        client.batch.import_objects([root, *children], Category, uuid="name", if_exists="skip")
+
+        assert stored_parents(client) == {str(root.uuid): []} | {str(each.uuid): [str(root.uuid)] for each in children}
+        return len(server.requests)
+
+    assert requests_for(40) == requests_for(2)
+
+
 def batch_sizes(server):
     return [len(json.loads(each.content)["objects"]) for each in server.requests if "/batch/objects" in each.target]
 
