@@ -1,12 +1,11 @@
 """Which stored object a typed object stands for after writes to several tenants, and after imports that skip."""
 
 import pytest
-from weaviate_codegen.classes.module import module
-from weaviate_codegen.classes.schema import read_schema
 
 import weaviate
 from tests.support.definitions import ONE, TWO, prop, stored
 from tests.support.expiring_classes import typed
+from tests.support.tools import generated_module
 
 PROPERTIES = [prop("code", "text"), prop("price", "int")]
 PLAN = {"class": "Plan", "multiTenancyConfig": {"enabled": True}, "properties": [*PROPERTIES, prop("base", "Plan")]}
@@ -52,11 +51,10 @@ def test_an_object_whose_uuid_was_removed_has_no_original(client, plan):
     assert client.data_object.exists(plan)  # without a warning
 
 
-def test_a_target_without_tenants_has_no_original_in_the_tenant_of_its_source(client):
+def test_a_target_without_tenants_has_no_original_in_the_tenant_of_its_source(client, tmp_path):
     client.schema.property.create(Plan, prop("offer", "Offer"))
-    classes = {"__name__": "plans_and_offers"}
-    exec(module(read_schema(client.schema.get(), {})), classes)
-    plans, offers = classes["Plan"], classes["Offer"]
+    classes = generated_module(tmp_path / "plans_and_offers.py", client.schema.get())
+    plans, offers = classes.Plan, classes.Offer
     basic = offers(code="basic")
     client.data_object.create(basic, uuid=ONE)
     client.data_object.create(plans(offer=[basic]), uuid=ONE, tenant="north")
