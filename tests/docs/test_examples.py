@@ -11,7 +11,6 @@ import importlib
 import logging
 import os
 import re
-import shutil
 import sys
 
 import pytest
@@ -28,7 +27,7 @@ from tests.support.pages import (
     write_library,
     write_memories,
 )
-from tests.support.paths import ROOT
+from tests.support.paths import ROOT, copy_sources
 from tests.support.tools import environment, run_python
 from tests.typing import checkers
 from weaviate.gql.aggregate import AggregateBuilder
@@ -162,7 +161,7 @@ def test_blocks_and_their_output_are_found(tmp_path):
 @pytest.mark.tools
 def test_the_tests_of_the_guide_to_testing_pass(tmp_path):
     named = [code for _, code in blocks(ROOT / "docs" / "guides" / "testing.md", ("python no-run",))]
-    shutil.copytree(ROOT / "examples" / "manual" / "web_service", tmp_path, dirs_exist_ok=True)
+    copy_sources(ROOT / "examples" / "manual" / "web_service", tmp_path)
     write_library(tmp_path)
     for code in named:
         (tmp_path / code[0].removeprefix("# ")).write_text("\n".join(code))

@@ -4,12 +4,11 @@ tests/packaging/test_installed_manual.py follows the whole tutorial, in an envir
 """
 
 import re
-import shutil
 
 import pytest
 
 from tests.docs import projects
-from tests.support.paths import ROOT
+from tests.support.paths import ROOT, copy_sources
 from weaviate.local import serve
 
 NIGHTLY_SYNC = projects.RECIPES / "nightly-sync.md"
@@ -27,7 +26,7 @@ NIGHTLY_SYNC = projects.RECIPES / "nightly-sync.md"
 )
 def test_the_commands_of_a_page_print_what_it_shows(page, tmp_path):
     if page == NIGHTLY_SYNC:
-        shutil.copytree(ROOT / "examples", tmp_path / "examples")
+        copy_sources(ROOT / "examples", tmp_path / "examples")
 
     projects.follow(page, tmp_path)
 

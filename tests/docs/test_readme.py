@@ -11,7 +11,7 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 from tests.support.pages import blocks, shown_output
-from tests.support.paths import ROOT
+from tests.support.paths import ROOT, copy_sources
 from tests.typing import checkers
 
 README = ROOT / "README.md"
@@ -22,7 +22,7 @@ TYPED, SWITCH = (code for _, code in blocks(README, ("py",)))
 def library(tmp_path, monkeypatch):
     """Start in a folder like a clone, and take the README's steps up to its command for types."""
     clone = tmp_path / "clone"
-    shutil.copytree(ROOT / "examples", clone / "examples")
+    copy_sources(ROOT / "examples", clone / "examples")
     shutil.copy(ROOT / "pyproject.toml", clone)
     [steps] = (code for _, code in blocks(README, ("sh",)) if code[-1].startswith("weaviate-codegen"))
     actions = {"mkdir": os.mkdir, "cp": shutil.copy, "cd": monkeypatch.chdir}

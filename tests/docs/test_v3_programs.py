@@ -1,14 +1,13 @@
 """v3 programs run unchanged, and mypy and pyright with their default settings accept them and all documented examples."""
 
 import json
-import shutil
 import sys
 
 import pytest
 
 import weaviate
 from tests.support.pages import PAGES, blocks, write_library, write_memories
-from tests.support.paths import ROOT
+from tests.support.paths import ROOT, copy_sources
 from tests.support.tools import output_of
 from tests.support.v3_programs import PROGRAMS, create_classes, functions
 from tests.typing import checkers
@@ -57,7 +56,7 @@ def folder(tmp_path_factory):
     for page in PAGES:
         for line, code in programs_of(page):
             (folder / f"{page.stem.lower()}_line_{line}.py").write_text(code + MYPY_DEFAULTS)
-    shutil.copytree(ROOT / "examples" / "manual" / "web_service", folder, dirs_exist_ok=True)
+    copy_sources(ROOT / "examples" / "manual" / "web_service", folder)
     return folder
 
 

@@ -7,7 +7,7 @@ import zipfile
 
 import pytest
 
-from tests.support.paths import ROOT
+from tests.support.paths import ROOT, copy_sources
 from tests.support.tools import run_python
 from weaviate import __version__
 
@@ -21,7 +21,7 @@ BUILDS = {"wheel": ["--wheel", "."], "wheel from the source archive": ["."], "be
 def build(folder, repository, arguments):
     """Build a copy of the project that has this address and almost no code. Return the metadata of its wheel."""
     for name in ("beside", "docs", "examples", "scripts"):
-        shutil.copytree(ROOT / name, folder / name)
+        copy_sources(ROOT / name, folder / name)
     (folder / "weaviate").mkdir()
     texts = ("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "LICENSE", "NOTICE")
     for name in ("pyproject.toml", "weaviate/__init__.py", *texts):

@@ -14,7 +14,7 @@ import pytest
 from uv import find_uv_bin
 
 from tests.docs import projects
-from tests.support.paths import ROOT
+from tests.support.paths import ROOT, copy_sources
 
 pytestmark = pytest.mark.tools
 
@@ -52,7 +52,7 @@ def git_url(tmp_path_factory):
     """The URL of a repository with the files of this checkout, including changes that are not committed."""
     folder = tmp_path_factory.mktemp("repository")
     for name in SOURCE_FOLDERS:
-        shutil.copytree(ROOT / name, folder / name, ignore=shutil.ignore_patterns("__pycache__"))
+        copy_sources(ROOT / name, folder / name)
     for path in ROOT.iterdir():
         if path.is_file() and path.name != ".git":
             shutil.copy(path, folder)

@@ -9,7 +9,7 @@ import pytest
 
 from tests.support import architecture
 from tests.support.architecture import source_folders
-from tests.support.paths import ROOT
+from tests.support.paths import ROOT, copy_sources
 
 
 def test_the_map_of_the_code_has_every_folder_of_tests():
@@ -99,7 +99,7 @@ WRONG_IMPORTS = {
 @pytest.mark.tools
 def test_the_linter_names_each_wrong_import(tmp_path):
     for name, folder in source_folders().items():
-        shutil.copytree(folder, tmp_path / name, ignore=shutil.ignore_patterns("__pycache__"))
+        copy_sources(folder, tmp_path / name)
     shutil.copy(ROOT / ".importlinter", tmp_path)
     for name, (source, _) in WRONG_IMPORTS.items():
         tmp_path.joinpath(name).write_text(source)
