@@ -72,6 +72,8 @@ def allowed_errors(draft):
         yield "after"
     if draft.sort_keys and draft.has("with_bm25", "with_hybrid", "with_boost", "with_group_by", "with_mmr"):
         yield "sort"
+    if draft.sort_keys and draft.group and draft.has("with_boost"):  # only GraphQL sorts groups, and it has no boost
+        yield 'Unknown argument "boost"'
     if draft.mmr_limit and not draft.has("with_hybrid", *VECTOR_SEARCHES):
         yield "mmr needs a vector search"
     if draft.group and not draft.searches:
