@@ -97,7 +97,7 @@ class Pair:
 
     def unnamed_vector(self):
         module = self.random.choice(["none", *self.modules])
-        # Servers can answer "store is read-only" if a vector is added beside one whose compression has yet to start.
+        # The stored class gets its named vectors by `update_config`, which has no workaround for UPDATE_IN_COMPRESSION.
         index = self.index(OLD_INDEXES if self.vectors == "both" else self.indexes)
         settings = {"vectorizer": module} | index
         if module != "none":
