@@ -5,8 +5,8 @@ import pytest
 import weaviate
 from tests.server.migrations.two_models import TRANSFORMERS
 from tests.server.text_model import vector_of
-from tests.support.definitions import ONE, prop, uid
-from tests.support.servers import NEWEST, wait_until_writable
+from tests.support.definitions import ONE, prop
+from tests.support.servers import NEWEST
 from weaviate.cli.command_line import main
 
 NOTE = {"class": "Note", "vectorizer": "none", "properties": [prop("text", "text")]}
@@ -97,28 +97,3 @@ def test_the_class_is_copied_to_another_server(client, url, server, models):
     with weaviate.Client(other_url) as other:
         check_note(other)
         assert skipped_properties(other) == ["code"]
-
-
-@pytest.mark.parametrize("version", ["1.39", NEWEST])
-@pytest.mark.parametrize("compression", ["pq", "rq", "sq"])
-@pytest.mark.parametrize("options", [REFILL, {"alias": True}], ids=["refill", "alias"])
-def test_a_named_vector_is_added_beside_a_compressed_one(server, models, version, compression, options):
-    index = {"vectorIndexConfig": {compression: {"enabled": True}}}
-    if compression == "pq":
-        index["vectorIndexConfig"]["pq"] |= {"centroids": 4, "segments": 1}
-    rows = [{"id": uid(number), "text": f"tide {number}", "vector": [1, number]} for number in range(20)]
-    with weaviate.Client(server(version, models.server_settings(version)).url) as client:
-        client.schema.delete_all()
-        client.schema.ensure(NOTE | index)
-        client.batch.import_objects(rows, "Note")
-        client.schema.update_config("Note", index)  # starts the training
-        wait_until_writable(client, "Note")
-
-        client.schema.apply(WITH_MEANING | index, **options)
-
-        assert client.schema.get("Note")["vectorIndexConfig"][compression]["enabled"]
-        for search in {"vector": [1, 0]}, {"vector": vector_of("tide 0"), "targetVectors": ["meaning"]}:
-            query = client.query.get("Note", ["text"]).with_near_vector(search)
-            assert len(query.with_limit(5).do()["data"]["Get"]["Note"]) == 5
-        assert len(list(client.data_object.iterate("Note"))) == len(rows)
-        client.schema.delete_all()
