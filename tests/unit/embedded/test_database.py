@@ -1,6 +1,7 @@
 """Start, use and stop an embedded server, with a script instead of its binary."""
 
 import json
+import multiprocessing
 import os
 import signal
 import socket
@@ -411,6 +412,22 @@ def test_a_forked_child_does_not_stop_the_server(binary, options):
 
         assert client.is_ready()
         assert is_running(pid_of(options))
+
+
+@runs_embedded_server
+def test_start_in_a_forked_child_uses_the_server_of_its_parent(binary, options):
+    database = EmbeddedDB(options)
+    database.start()
+    pid = pid_of(options)
+    child = multiprocessing.get_context("fork").Process(target=database.start)
+
+    child.start()
+    child.join()
+
+    assert child.exitcode == 0
+    assert pid_of(options) == pid
+    assert is_running(pid)
+    database.stop()
 
 
 @runs_embedded_server
