@@ -12,13 +12,17 @@ from tests.support.copied_library import contents
 from tests.support.paths import ROOT
 from weaviate.cli.command_line import main
 
-PAGES = [ROOT / "docs" / "operations" / "schema-changes.md", ROOT / "docs" / "reference" / "command-line.md"]
+PAGES = [
+    ROOT / "docs" / "operations" / "backups.md",
+    ROOT / "docs" / "operations" / "schema-changes.md",
+    ROOT / "docs" / "reference" / "command-line.md",
+]
 
 
 def from_manual(start):
     """Return the words of the manual's command that starts with these, without the program and its `--url`."""
     texts = [text for page in PAGES for text in page.read_text("utf-8").replace("`", "\n").splitlines()]
-    (command,) = [text for text in texts if text.startswith(f"weaviate-typed {start} ")]
+    (command,) = {text for text in texts if text.startswith(f"weaviate-typed {start} ")}
     return shlex.split(command.partition(" --url ")[0])[1:]
 
 
