@@ -75,8 +75,8 @@ PermissionList: TypeAlias = Permission | Iterable[Permission | Iterable[Permissi
 class Permissions:
     """Creates permissions, one for each action that is True.
 
-    Names are patterns: "*" matches all, "Article*" matches names that start with "Article", and servers also accept
-    regular expressions.
+    Names are patterns: "*" matches all, and "Article*" matches names that start with "Article". Apart from the star,
+    servers read a name as a regular expression.
 
     >>> Permissions.data("Note", tenant="anna", read=True)
     [Permission(action='read_data', class_name='Note', tenant='anna')]
@@ -177,7 +177,7 @@ class Permissions:
 
     @staticmethod
     def groups(group: str, *, read: bool = False, assign_and_revoke: bool = False) -> list[Permission]:
-        """Return permissions to read, assign and revoke the roles of OIDC groups."""
+        """Return permissions to read, assign and revoke the roles of OIDC groups. `group` can't contain a slash."""
         actions = {"read": read, "assign_and_revoke": assign_and_revoke}
         return _allowed("groups", actions, group=group)
 

@@ -1,9 +1,12 @@
 """Tenants: what is sent, and statuses of servers that know more of them than v3 did."""
 
+import json
 import pickle
+from typing import Literal
 
 import httpx
 import pytest
+from pydantic import TypeAdapter
 
 import weaviate
 from tests.support.stand_ins import client_of
@@ -163,3 +166,33 @@ def test_statuses_behave_like_members(status):
 def test_statuses_are_text():
     with pytest.raises(ValueError, match="3 is not a valid TenantActivityStatus"):
         TenantActivityStatus(3)
+
+
+@pytest.mark.parametrize(("sent", "reported"), [("ACTIVE", "HOT"), ("INACTIVE", "COLD"), ("OFFLOADED", "FROZEN")])
+def test_the_two_names_of_a_status_are_equal(sent, reported):
+    status = TenantActivityStatus(reported)
+    candidates = [*TenantActivityStatus, TenantActivityStatus("LUKEWARM")]
+
+    equal = {each.name for each in candidates if status == each}
+    unequal = {each.name for each in candidates if status != each}
+
+    assert equal == {sent, reported}
+    assert unequal == {each.name for each in candidates} - equal
+    assert status == sent
+    assert status not in [None, 1]
+
+
+@pytest.mark.parametrize("text", ["HOT", "ACTIVE", "COLD", "INACTIVE", "FROZEN", "OFFLOADED"])
+def test_each_name_of_a_status_keeps_its_own_text(text):
+    status = TenantActivityStatus[text]
+
+    assert (status.name, status.value, json.dumps(status)) == (text, text, f'"{text}"')
+    assert status in {text: "found"}
+    assert TenantActivityStatus(text) is TenantActivityStatus(status) is status
+    assert pickle.loads(pickle.dumps(status)) is status
+
+
+def test_pydantic_finds_a_status_by_its_text():
+    adapter = TypeAdapter(Literal[TenantActivityStatus.ACTIVE, TenantActivityStatus.INACTIVE])
+
+    assert adapter.validate_python("INACTIVE") is TenantActivityStatus.INACTIVE
