@@ -18,7 +18,6 @@ if TYPE_CHECKING:
 FIRST_WITH_NOT = (1, 33)
 
 NEGATIONS = frozenset({"ContainsNone", "Not", "NotEqual"})
-METADATA = frozenset({"_creationTimeUnix", "_id", "_lastUpdateTimeUnix", "id"})
 
 VALUE_KEYS = {"date": "valueDate", "int": "valueInt", "number": "valueNumber"}
 """The data types that the server can sort by an index, each with the key for its values in a filter."""

@@ -13,8 +13,9 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate._core.definitions import data_type_of, has_any_index, properties_by_name, section
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, Words, like_pattern, stopwords_of
-from weaviate._query.conditions import METADATA, by_uuids, combined, conditions, listed, with_enum_names
+from weaviate._query.conditions import by_uuids, combined, conditions, listed, with_enum_names
 from weaviate.exceptions import QueryTypeError, QueryValueError
+from weaviate.gql.searches import METADATA
 from weaviate.types import is_list
 
 if TYPE_CHECKING:

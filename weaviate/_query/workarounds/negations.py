@@ -12,7 +12,6 @@ from weaviate._core import server_faults
 from weaviate._core.definitions import has_filterable_index, has_range_index, properties_by_name
 from weaviate._query.class_request import ALL_KINDS
 from weaviate._query.conditions import (
-    METADATA,
     NEGATIONS,
     combined,
     conditions,
@@ -24,6 +23,7 @@ from weaviate._query.conditions import (
 )
 from weaviate._query.look_ups import UUID, uuids_of
 from weaviate._query.workaround import Workaround, rows_of
+from weaviate.gql.searches import METADATA
 from weaviate.search.thresholds import MOST_RESULTS
 from weaviate.types import is_object
 

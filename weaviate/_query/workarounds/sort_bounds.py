@@ -21,7 +21,6 @@ from weaviate._core.definitions import (
     section,
 )
 from weaviate._query.conditions import (
-    METADATA,
     VALUE_KEYS,
     combined,
     comparable,
@@ -34,6 +33,7 @@ from weaviate._query.conditions import (
 )
 from weaviate._query.look_ups import NoAnswerError
 from weaviate._server.error_texts import lower_limit
+from weaviate.gql.searches import METADATA
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest
