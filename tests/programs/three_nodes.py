@@ -1,14 +1,16 @@
-"""A cluster of three real servers on loopback, whose nodes can be killed and started again. Its ports are fixed."""
+"""A cluster of three real servers on loopback, whose nodes can be killed and started again."""
 
 import os
 import subprocess
 import time
 from contextlib import suppress
 from pathlib import Path
+from typing import NamedTuple
 
 import httpx
 
 from tests.support import servers
+from weaviate.embedded.ports import free_ports
 
 NODES = range(3)
 ROOT_KEY, APPLICATION_KEY = "root-key", "application-key"
@@ -16,16 +18,39 @@ WITH_ROLES = servers.with_roles({"root": ROOT_KEY, "application": APPLICATION_KE
 """The settings for two users. The user "application" has no role yet."""
 
 
+class Ports(NamedTuple):
+    """The ports of a node. It also listens on the ports that follow `gossip` and `raft`."""
+
+    http: int
+    grpc: int
+    profiling: int
+    gossip: int
+    raft: int
+
+    @classmethod
+    def fixed(cls, node, offset):
+        single, pair = offset + node, offset + 2 * node
+        return cls(8090 + single, 50251 + single, 6260 + single, 7900 + pair, 8500 + pair)
+
+    @classmethod
+    def free(cls):
+        return cls(*free_ports(3), gossip=free_ports(2)[0], raft=free_ports(2)[0])
+
+
 class ThreeNodes:
-    """Runs while its `with` block does. Clusters with different `offset`s, in tens, can run at the same time."""
+    """Runs while its `with` block does. Clusters with different `offset`s, in tens, can run at the same time.
+
+    Tests pass `offset=None`, which takes free ports. Another program may then take those of a node that is down.
+    """
 
     def __init__(self, version, folder, offset=0, settings=None):
         pattern = f"weaviate-v{servers.newest_release(version)}-*"
         self.binary = next(path for path in Path(servers.DEFAULT_BINARY_PATH).glob(pattern) if os.access(path, os.X_OK))
-        self.folder, self.offset, self.processes = Path(folder), offset, {}
+        self.folder, self.processes = Path(folder), {}
+        self.ports = [Ports.free() if offset is None else Ports.fixed(node, offset) for node in NODES]
         self.settings = settings or {}
         self.root_key = ROOT_KEY if WITH_ROLES.items() <= self.settings.items() else None
-        self.urls = [f"http://127.0.0.1:{8090 + offset + node}" for node in NODES]
+        self.urls = [f"http://127.0.0.1:{ports.http}" for ports in self.ports]
 
     def __enter__(self):
         try:
@@ -43,29 +68,29 @@ class ThreeNodes:
             self.kill(node)
 
     def start(self, node):
-        gossip, raft = 7900 + self.offset, 8500 + self.offset
+        ports, neighbor = self.ports[node], self.ports[0 if node else 1]
         settings = {
             "API_BASED_MODULES_DISABLED": "true",
             "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "true",
             "CLUSTER_ADVERTISE_ADDR": "127.0.0.1",
-            "CLUSTER_ADVERTISE_PORT": gossip + 2 * node,
-            "CLUSTER_DATA_BIND_PORT": gossip + 2 * node + 1,
-            "CLUSTER_GOSSIP_BIND_PORT": gossip + 2 * node,
+            "CLUSTER_ADVERTISE_PORT": ports.gossip,
+            "CLUSTER_DATA_BIND_PORT": ports.gossip + 1,
+            "CLUSTER_GOSSIP_BIND_PORT": ports.gossip,
             "CLUSTER_HOSTNAME": f"weaviate-{node}",
             "CLUSTER_IN_LOCALHOST": "true",
-            "CLUSTER_JOIN": f"localhost:{gossip + (0 if node else 2)}" if self.processes else "",
+            "CLUSTER_JOIN": f"localhost:{neighbor.gossip}" if self.processes else "",
             "DISABLE_TELEMETRY": "true",
-            "GO_PROFILING_PORT": 6260 + self.offset + node,
-            "GRPC_PORT": 50251 + self.offset + node,
+            "GO_PROFILING_PORT": ports.profiling,
+            "GRPC_PORT": ports.grpc,
             "LOG_LEVEL": "warning",
             "PERSISTENCE_DATA_PATH": self.folder / str(node),
             "RAFT_BOOTSTRAP_EXPECT": 3,
-            "RAFT_INTERNAL_RPC_PORT": raft + 2 * node + 1,
-            "RAFT_JOIN": ",".join(f"weaviate-{each}:{raft + 2 * each}" for each in NODES),
-            "RAFT_PORT": raft + 2 * node,
+            "RAFT_INTERNAL_RPC_PORT": ports.raft + 1,
+            "RAFT_JOIN": ",".join(f"weaviate-{each}:{self.ports[each].raft}" for each in NODES),
+            "RAFT_PORT": ports.raft,
             **self.settings,
         }
-        command = [self.binary, "--scheme", "http", "--host", "127.0.0.1", "--port", self.urls[node].split(":")[-1]]
+        command = [self.binary, "--scheme", "http", "--host", "127.0.0.1", "--port", str(ports.http)]
         with (self.folder / f"{node}.log").open("ab") as log:
             env = {name: str(value) for name, value in settings.items()}
             self.processes[node] = subprocess.Popen(command, env=env, stdout=log, stderr=log)
