@@ -1,6 +1,7 @@
 """Rows that refer to earlier rows, in an import from a generator and in an upsert."""
 
 import json
+from itertools import pairwise
 
 import pytest
 
@@ -168,6 +169,27 @@ def test_a_skipping_import_looks_up_the_children_of_one_parent_together():
     assert requests_for(40) == requests_for(2)
 
 
+def typed_chain(count):
+    """Return objects with given uuids, of which each refers to the one before it."""
+    chain = [Category(uuid=uid(number), name=f"level {number}", parent=[]) for number in range(count)]
+    for parent, child in pairwise(chain):
+        child.parent.append(parent)
+    return chain
+
+
+def test_a_skipping_import_looks_up_a_chain_with_given_uuids_together():
+    def requests_for(count):
+        server = ScriptedLocalMode()
+        client = with_class(weaviate.Client(URL, transport=server))
+
+        client.batch.import_objects(typed_chain(count), Category, if_exists="skip")
+
+        assert stored_parents(client) == dict(list(CHAIN.items())[:count])
+        return len(server.requests)
+
+    assert requests_for(10) == requests_for(3)
+
+
 def batch_sizes(server):
     return [len(json.loads(each.content)["objects"]) for each in server.requests if "/batch/objects" in each.target]
 
@@ -181,6 +203,28 @@ def test_a_generator_sends_a_chain_that_exists_in_one_request():
     result = client.batch.import_objects(iter(rows_of(CHAIN)), Category)
 
     assert (result.stored, batch_sizes(server)) == (10, [10])
+
+
+def test_repeated_rows_do_not_split_a_chain_that_exists():
+    server = ScriptedLocalMode()
+    client = with_class(weaviate.Client(URL, transport=server))
+    rows = rows_of(CHAIN)
+    client.batch.import_objects(rows, Category)
+    server.requests.clear()
+
+    result = client.batch.import_objects(iter(rows + rows[3:5]), Category)
+
+    assert (result.stored, result.replaced, batch_sizes(server)) == (10, 2, [12])
+
+
+def test_the_later_of_two_rows_with_the_same_new_parent_stays(client):
+    rows = rows_of(CHAIN)
+
+    result = client.batch.import_objects(iter([*rows, rows[5] | {"name": "saws"}]), Category)
+
+    assert result.failed == []
+    assert stored_parents(client) == CHAIN
+    assert client.data_object.get_by_id(uid(5), class_name=Category).name == "saws"
 
 
 def test_a_generator_extends_a_stored_chain(client):
