@@ -3,7 +3,8 @@
 The server takes a blob for such a property, and stores and returns only its SHA-256 hash. That hash is valid base64. So
 if a program writes it back, the server takes it for a new blob, and the hash of the real blob is lost.
 
-An update can leave the hash out, which keeps the stored one. A write of a whole object can't keep it, and warns.
+A write of a whole object can't keep the hash, and warns. An update leaves it out, which keeps the stored one. It warns
+too, unless the hash is known to be the one that was read: the program may have meant to store another.
 """
 
 from __future__ import annotations
@@ -12,6 +13,7 @@ import re
 from functools import lru_cache
 from typing import TYPE_CHECKING, cast
 
+from weaviate._core.definitions import omit
 from weaviate.types import TypedClass
 from weaviate.warnings import warn_caller
 
@@ -23,15 +25,16 @@ if TYPE_CHECKING:
 
 
 def is_blob_hash(value: object) -> bool:
-    """Return True if the value of a `blobHash` property is a hash that was read, and not a blob."""
+    """Return True if the value of a `blobHash` property is a hash, and not a blob."""
     return isinstance(value, str) and re.fullmatch("[0-9a-f]{64}", value) is not None
 
 
-def hash_warning(name: str) -> str:
+def hash_warning(name: str, *, is_left_out: bool = False) -> str:
     """Return the warning that a write has a hash for the `blobHash` property `name`."""
+    effect = "the update leaves it out" if is_left_out else "Weaviate hashes it again"
     return (
-        f"{name} has a hash in place of its blob, and Weaviate hashes it again. "
-        "Give the blob, or change the object with an update, which keeps the stored hash."
+        f"{name} has a hash in place of its blob, and {effect}. "
+        "Give the blob, or update only the other properties, which keeps the stored hash."
     )
 
 
@@ -44,6 +47,18 @@ def warn_of_read_hashes(data_object: object, properties: AnyDict) -> None:
         was_read = origin_of(cast("Model", data_object)).was_read
         if was_read and is_blob_hash(properties.get(name)):
             warn_caller(hash_warning(name))
+
+
+def unchanged_hashes(typed: Model) -> list[str]:
+    """Return the `blobHash` properties of a typed object that still have the hash that was read."""
+    from weaviate.classes.record import origin_of, payload_of
+    from weaviate.classes.record_writes import given_values
+
+    if not origin_of(typed).was_read:
+        return []
+    kind: type = type(typed)
+    values = omit(payload_of(typed), *given_values(typed))
+    return [name for name in _hashed_properties(kind) if is_blob_hash(values.get(name))]
 
 
 @lru_cache(maxsize=1000)

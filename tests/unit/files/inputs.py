@@ -51,6 +51,7 @@ class Library:
 
 
 FORMS = ["dicts", "generator", "pandas", "polars", "parquet", "jsonl", "csv", "xlsx"]
+ARROW_FORMS = ["arrow", "arrow reader"]
 OBJECT_FORMS = ["dataclass", "pydantic", "typed"]
 IDS = [str(UUID(int=number)) for number in range(1, 5)]
 CHECKSUM = "0123456789abcdef0123456789abcdef"
@@ -76,6 +77,9 @@ def written(rows, form, folder, model=None):
     """Return rows with the same keys as a source. The form "typed" needs the typed class `model`."""
     if form in OBJECT_FORMS:
         return as_objects(rows, form, model)
+    if form in ARROW_FORMS:
+        reader = pa.Table.from_pylist(rows).to_reader(max_chunksize=2)
+        return reader.read_all() if form == "arrow" else reader
     in_memory = {"dicts": list, "generator": iter, "pandas": pd.DataFrame, "polars": pl.DataFrame}
     if form in in_memory:
         return in_memory[form](rows)

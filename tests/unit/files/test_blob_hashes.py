@@ -1,10 +1,12 @@
 """What each write does with the hash that was read from a `blobHash` property."""
 
+import json
+
 import pytest
 
 from tests.support.definitions import ONE, TWO, prop, stored
 from tests.support.expiring_classes import typed
-from tests.unit.files.inputs import FORMS, OBJECT_FORMS, written
+from tests.unit.files.inputs import ARROW_FORMS, FORMS, OBJECT_FORMS, written
 
 DEFINITION = {
     "class": "Photo",
@@ -13,7 +15,9 @@ DEFINITION = {
 }
 Photo = typed(DEFINITION)
 BLOB = "cGljdHVyZQ=="
-WARNING = "image has a hash in place of its blob"
+WARNING = "image has a hash in place of its blob, and Weaviate hashes it again"
+LEFT_OUT = "image has a hash in place of its blob, and the update leaves it out"
+OTHER_HASH = "ab" * 32
 
 
 @pytest.fixture
@@ -77,24 +81,60 @@ def test_updates_of_a_read_object_keep_the_hash(client, photo):
     assert stored(client, "Photo") == {ONE: {"title": "new", "width": 640, "image": photo.image}}
 
 
-@pytest.mark.parametrize("form", [*FORMS, "dataclass", "pydantic"])
+@pytest.mark.parametrize("form", [*FORMS, *ARROW_FORMS, "dataclass", "pydantic"])
 def test_an_update_of_rows_leaves_out_a_hash_and_sends_a_blob(client, photo, form, tmp_path):
     client.data_object.create({"title": "old"}, Photo, TWO)
     rows = [{"id": ONE, "title": "new", "image": photo.image}, {"id": TWO, "title": "new", "image": BLOB}]
 
-    client.batch.update_objects("Photo", written(rows, form, tmp_path))
+    with pytest.warns(UserWarning, match=LEFT_OUT):
+        client.batch.update_objects("Photo", written(rows, form, tmp_path))
 
     assert list(stored(client, "Photo").values()) == [{"title": "new", "image": photo.image}] * 2
 
 
 def test_an_update_by_a_filter_leaves_out_a_hash(client, photo):
-    client.batch.update_objects("Photo", {"title": "new", "image": photo.image}, all_objects=True)
+    with pytest.warns(UserWarning, match=LEFT_OUT):
+        client.batch.update_objects("Photo", {"title": "new", "image": photo.image}, all_objects=True)
 
     assert stored(client, "Photo") == {ONE: {"title": "new", "image": photo.image}}
 
 
+def test_an_update_warns_of_a_new_hash_before_it_writes(client, photo):
+    rows = [{"id": ONE, "title": "new", "digest": OTHER_HASH}]
+
+    with pytest.raises(UserWarning, match=LEFT_OUT) as raised:
+        client.batch.update_objects(Photo, rows, rename={"digest": "image"})
+
+    assert (raised.value.result.updated, len(raised.value.result.failed)) == (0, 1)
+    assert stored(client, "Photo") == {ONE: {"title": "old", "image": photo.image}}
+
+
+def test_an_update_without_the_column_of_hashes_does_not_warn(client, photo):
+    client.batch.update_objects(Photo, [{"id": ONE, "title": "new", "image": photo.image}], rename={"image": None})
+
+    assert stored(client, "Photo") == {ONE: {"title": "new", "image": photo.image}}
+
+
+def test_an_update_from_an_export_with_its_schema_does_not_warn(client, photo, tmp_path):
+    path = written([{"id": ONE, "title": "new", "image": photo.image}], "jsonl", tmp_path)
+    (tmp_path / "rows.jsonl.schema.json").write_text(json.dumps({"classes": [DEFINITION]}))
+
+    client.batch.update_objects(Photo, path)
+
+    assert stored(client, "Photo") == {ONE: {"title": "new", "image": photo.image}}
+
+
+def test_an_update_by_a_filter_warns_of_a_hash_that_a_typed_object_was_given(client, photo):
+    photo.image = OTHER_HASH
+
+    for changes in photo, Photo(image=OTHER_HASH):
+        with pytest.raises(UserWarning, match=LEFT_OUT):
+            client.batch.update_objects(Photo, changes, all_objects=True)
+
+
 def test_an_upsert_creates_a_row_without_its_hash(client, photo):
-    client.batch.update_objects(Photo, [{"id": TWO, "title": "new", "image": photo.image}], upsert=True)
+    with pytest.warns(UserWarning, match=LEFT_OUT):
+        client.batch.update_objects(Photo, [{"id": TWO, "title": "new", "image": photo.image}], upsert=True)
 
     assert stored(client, "Photo")[TWO] == {"title": "new"}
 
