@@ -68,6 +68,14 @@ def test_the_wait_covers_an_update_of_all_objects_in_the_default_tenant(client, 
     assert waits_for_north(north, server)
 
 
+def test_the_wait_covers_no_other_tenant_than_the_default_one(client, server):
+    south = client.with_options(tenant="south")
+
+    south.batch.update_objects("Chunk", ROWS, upsert=True)
+
+    assert not waits_for_north(south, server)
+
+
 def test_the_wait_covers_the_tenant_of_a_typed_object(client, server):
     model = typed(DEFINITION)
     chunks = list(client.data_object.iterate(model, tenant="north"))

@@ -67,6 +67,17 @@ def test_an_export_follows_a_symbolic_link(command, target_exists):
 
 
 @has_unix_files
+def test_a_failed_export_keeps_the_file_behind_a_symbolic_link(command):
+    Path("monday").write_text("old")
+    Path("latest.jsonl").symlink_to("monday")
+
+    done = command(*EXPORT, "--tenant", "nobody", "--out", "latest.jsonl")
+
+    assert done.status == 1
+    assert Path("latest.jsonl").read_text() == "old"
+
+
+@has_unix_files
 @pytest.mark.parametrize("out", ["pipe.jsonl", "link.jsonl"])
 def test_an_export_writes_to_a_named_pipe_and_does_not_replace_it(command, out):
     os.mkfifo("pipe.jsonl")

@@ -1,0 +1,29 @@
+"""`import --class ALIAS` accepts the rows of the class behind the alias, even with a key that may read neither."""
+
+import json
+
+import pytest
+
+import weaviate
+from tests.server.roles_guide import SETTINGS
+from tests.support.definitions import ONE, stored, typed
+from weaviate.cli.command_line import main
+from weaviate.rbac import Permissions
+
+
+@pytest.mark.starts_server("1.39")
+def test_a_key_that_may_only_write_restores_rows_by_an_alias(server, tmp_path, monkeypatch):
+    url = server("1.39", SETTINGS).url
+    path = tmp_path / "old.jsonl"
+    path.write_text(json.dumps({"id": ONE, "title": "Tides", "_additional": {"class": "Restored"}}))
+    with weaviate.Client(url, weaviate.AuthApiKey("root-key")) as admin:
+        admin.schema.create_class({"class": "Restored", "properties": typed(title="text")})
+        admin.alias.create("Current", "Restored")
+        admin.roles.create("restoring", Permissions.data("Restored", create=True, update=True))
+        monkeypatch.setenv("WRITER_KEY", admin.users.create("writer"))
+        admin.users.assign_roles("writer", "restoring")
+
+        status = main(["import", str(path), "--class", "Current", "--url", url, "--api-key-env", "WRITER_KEY"])
+
+        assert status == 0
+        assert stored(admin, "Restored") == {ONE: {"title": "Tides"}}
