@@ -18,7 +18,7 @@ TAG = f"v{__version__}"
 BUILDS = {"wheel": ["--wheel", "."], "wheel from the source archive": ["."], "beside": ["--wheel", "beside"]}
 
 
-def build(folder, repository, arguments):
+def build(folder, repository, arguments, *, on_index=False):
     """Build a copy of the project that has this address and almost no code. Return the metadata of its wheel."""
     for name in ("beside", "docs", "examples", "scripts"):
         copy_sources(ROOT / name, folder / name)
@@ -28,6 +28,7 @@ def build(folder, repository, arguments):
         shutil.copy(ROOT / name, folder / name)
     settings = (ROOT / "weaviate" / "version.py").read_text("utf-8")
     settings = re.sub(r"(?m)^REPOSITORY = .*", f"REPOSITORY = {repository!r}", settings)
+    settings = re.sub(r"(?m)^ON_INDEX = .*", f"ON_INDEX = {on_index}", settings)
     (folder / "weaviate" / "version.py").write_text(settings, "utf-8")
 
     built = run_python("-m", "build", "--no-isolation", "--outdir", "dist", *arguments, cwd=folder)
@@ -60,6 +61,17 @@ def test_pictures_folders_and_sections_have_their_own_addresses(tmp_path):
     assert f"]({ADDRESS}/blob/{TAG}/README.md#start-a-new-project)" in description
     assert "](https://github.com/weaviate/weaviate)" in description
     assert 'Without a clone, run `pip install "weaviate-typed' in description
+
+
+def test_a_published_package_is_installed_by_name_on_its_page_and_in_its_manual(tmp_path):
+    description = build(tmp_path, ADDRESS, BUILDS["beside"], on_index=True).get_payload()
+
+    [wheel] = tmp_path.glob("dist/*.whl")
+    with zipfile.ZipFile(wheel) as archive:
+        pages = [archive.read(f"weaviate_typed/docs/{name}.md").decode() for name in ("installation", "tutorial")]
+    for text in description, *pages:
+        assert 'pip install "weaviate-typed"' in text
+        assert 'pip install "weaviate-typed-beside"' in text
 
 
 def test_without_an_address_the_description_is_the_readme(tmp_path):
