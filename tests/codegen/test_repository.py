@@ -10,6 +10,7 @@ from weaviate_codegen import repository
 from weaviate_codegen.output import header, read_tree
 
 from tests.codegen.rest.support import ROOT, SNAPSHOTS
+from tests.support.paths import copy_sources
 from tests.support.tools import run_python
 
 pytestmark = pytest.mark.tools
@@ -20,7 +21,7 @@ def checkout(tmp_path, monkeypatch):
     """A copy of the folders that the generator reads and writes. The REST package, which takes seconds, is not made."""
     shutil.copytree(SNAPSHOTS, tmp_path / "codegen" / "snapshots")
     for name in ("generated", "weaviate"):
-        shutil.copytree(ROOT / name, tmp_path / name, ignore=shutil.ignore_patterns("__pycache__"))
+        copy_sources(ROOT / name, tmp_path / name)
     monkeypatch.setattr(repository, "ROOT", tmp_path)
     monkeypatch.setattr(repository, "generate", lambda document: read_tree(ROOT / "generated" / "weaviate_rest"))
     return tmp_path

@@ -266,6 +266,6 @@ def test_a_taken_name_proves_a_definition_except_on_1_24(weaviate_server):
         http.delete(f"/schema/{name}")
 
     assert (valid.status_code, invalid.status_code) == (422, 422)
-    assert error_texts.is_class_or_alias_taken(valid.text)
-    assert error_texts.is_class_or_alias_taken(invalid.text) == (weaviate_server.version == "1.24")
+    assert error_texts.is_name_taken(valid.text)
+    assert error_texts.is_name_taken(invalid.text) == (weaviate_server.version == "1.24")
     assert not error_texts.is_of_cluster(invalid.text)
