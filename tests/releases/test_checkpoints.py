@@ -7,6 +7,8 @@ import shutil
 import subprocess
 import sys
 import zipfile
+from contextlib import suppress
+from itertools import count
 from pathlib import Path
 
 import pytest
@@ -14,8 +16,9 @@ import pytest
 import weaviate
 from tests.server.text_model import MODULE, serving_model, vector_of
 from tests.support.definitions import ONE, THREE, TWO
-from tests.support.migrations import CONVERTED, OLD, WANTED
+from tests.support.migrations import CONVERTED, OLD, WANTED, Crash
 from tests.support.servers import NEWEST
+from tests.support.stand_ins import ScriptedLocalMode
 from weaviate.exceptions import MigrationError
 
 pytestmark = pytest.mark.tools
@@ -28,6 +31,7 @@ COMMITS = {
     "0.8.0": "d6c31c67",
     "0.9.0": "8a7eadad",
     "0.12.0": "abbe0837",
+    "0.13.0": "eb8e7979",
 }
 PROGRAM = """
 import sys
@@ -95,6 +99,11 @@ def of_0_9_0(tmp_path_factory):
     return interrupt(tmp_path_factory.mktemp("checkpoints"), "0.9.0", 1)
 
 
+@pytest.fixture(scope="module")
+def of_0_13_0(tmp_path_factory):
+    return interrupt(tmp_path_factory.mktemp("checkpoints"), "0.13.0", 3)
+
+
 def opened(file, folder):
     return weaviate.Client(path=shutil.copy(file, folder))
 
@@ -106,7 +115,7 @@ def objects(client, name="Article", tenant=None):
 
 @pytest.mark.parametrize(
     ("fixture", "least"),
-    [("interrupted", 50), ("in_format_2", 25), ("of_0_7_0", 50), ("of_0_8_0", 50), ("of_0_9_0", 50)],
+    [("interrupted", 50), ("in_format_2", 25), ("of_0_7_0", 50), ("of_0_8_0", 50), ("of_0_9_0", 50), ("of_0_13_0", 25)],
 )
 def test_every_checkpoint_continues(fixture, least, request, tmp_path):
     files = sorted(request.getfixturevalue(fixture).glob("*.db"))
@@ -232,6 +241,95 @@ def test_a_class_that_0_12_0_deleted_and_could_not_create_again_comes_back(serve
             (item,) = client.data_object.iterate("Article", include=["vector"])
             assert (item["properties"], class_names(client)) == ({"words": "tides"}, ["Article"])
             assert (item["vector"], item["vectors"]) == ([7], {"meaning": vector_of("tides")})
+
+
+RQ = {"vectorIndexConfig": {"rq": {"enabled": True}}}
+ROLLBACK_PROGRAM = """
+import json, pathlib, sys, weaviate
+
+assert weaviate.__version__ == sys.argv[1]
+for file in pathlib.Path().glob("*.db"):
+    with weaviate.Client(path=file) as client:
+        try:
+            client.schema.apply(json.loads(sys.argv[2]), alias=False)
+        except weaviate.exceptions.MigrationError as error:
+            file.with_suffix(".txt").write_text(str(error))
+"""
+
+
+def kill_refill(file, definition, last_write):
+    """Kill a refill after a number of writes, and return the requests that it has sent."""
+    with weaviate.Client(path=file) as client:
+        client.schema.create_class(definition)
+        for number, uuid in enumerate([ONE, TWO], 1):
+            client.data_object.create({"words": str(number)}, "Article", uuid, [number])
+    writes = []
+
+    def crash(request, send):
+        if len(writes) == last_write:
+            raise Crash
+        if request.method != "GET" and request.target.startswith(("/v1/schema", "/v1/objects", "/v1/batch")):
+            writes.append(f"{request.method} {request.target}")
+        return send(request)
+
+    network = ScriptedLocalMode(crash, path=file)
+    with suppress(Crash):
+        weaviate.Client(":memory:", transport=network).schema.apply(WANTED, alias=False)
+    network.local.close()
+    return writes
+
+
+def killed_refills(folder, definition):
+    """Return a file for each moment of a refill, and for each one if the class had been deleted by then."""
+    files = {}
+    for number in count(1):
+        file = folder / f"{number}.db"
+        writes = kill_refill(file, definition, number)
+        if "DELETE /v1/schema/Article_migration" in writes:
+            break
+        files[file] = "DELETE /v1/schema/Article" in writes
+    assert set(files.values()) == {False, True}
+    return files
+
+
+@pytest.mark.parametrize("applied", [WANTED, OLD], ids=["finish", "abandon"])
+def test_0_13_0_refuses_the_switch_of_a_refill_with_rq_and_this_version_finishes_it(applied, tmp_path):
+    files = killed_refills(tmp_path, OLD | RQ)
+
+    run_release(tmp_path, "0.13.0", ROLLBACK_PROGRAM, json.dumps(applied))
+
+    for file, was_deleted in files.items():
+        if was_deleted:
+            assert "a newer version of this client began a migration (format 3)" in file.with_suffix(".txt").read_text()
+        with weaviate.Client(path=file) as client:
+            client.schema.apply(WANTED, alias=False)
+            assert (objects(client), class_names(client)) == (CONVERTED, ["Article"]), file.name
+
+
+def test_0_13_0_finishes_a_refill_without_rq(tmp_path):
+    files = killed_refills(tmp_path, OLD)
+
+    run_release(tmp_path, "0.13.0", ROLLBACK_PROGRAM, json.dumps(WANTED))
+
+    for file in files:
+        with weaviate.Client(path=file) as client:
+            assert (objects(client), class_names(client)) == (CONVERTED, ["Article"]), file.name
+
+
+def test_a_refill_with_rq_that_0_13_0_began_is_finished(tmp_path):
+    with_rq = PROGRAM.replace("transport = ", f"scenes.OLD |= {RQ}\ntransport = ", 1)
+    run_release(tmp_path, "0.13.0", with_rq, "3")
+
+    files = sorted(tmp_path.glob("alias to class*.db"))
+    assert len(files) > 5
+    for file in files:
+        with weaviate.Client(path=file) as client:
+            client.schema.apply(WANTED, alias=False)
+
+            stored = client.schema.get("Article")
+            assert (objects(client), class_names(client)) == (CONVERTED, ["Article"]), file.name
+            assert stored["vectorIndexConfig"]["rq"]["enabled"]
+            assert not stored.get("description")
 
 
 def test_its_copy_follows_a_delete(interrupted, tmp_path):
