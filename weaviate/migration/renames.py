@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import DEFAULT_VECTOR
-from weaviate._core.definitions import UNNAMED, properties_by_name
-from weaviate.migration.wanted_schema import has_path, vector_path, vector_paths, vector_title
+from weaviate._core.definitions import UNNAMED, properties_by_name, vector_title
+from weaviate.migration.wanted_schema import has_path, vector_path, vector_paths
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
