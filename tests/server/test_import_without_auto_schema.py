@@ -29,6 +29,13 @@ def test_rows_create_nothing(strict, classes):
     assert strict.schema.get() == before
 
 
+def test_a_tenant_creates_no_class(strict):
+    with pytest.warns(UserWarning, match="1 of 1 objects were not stored"):
+        strict.batch.import_objects([{"title": "Tides"}], "Book", tenant="ada")
+
+    assert not strict.schema.exists("Book")
+
+
 def test_an_index_that_the_class_lacks_is_left_out(strict, caplog):
     strict.schema.create_class(BOOK)
 
