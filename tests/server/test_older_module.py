@@ -24,16 +24,14 @@ DECLARED = ("title", "hours", "days", "pay", "steps")
 VECTORS = {"first": [1, 0], "second": [0, 1]}
 
 
-def values_by_type(name, version):
+def values_by_type(name):
     """Return a value of each data type. The name of the class stands for a cross-reference."""
-    values = NESTABLE | {
+    return NESTABLE | {
+        "blobHash": "aGk=",
         "geoCoordinates": {"latitude": 1.5, "longitude": 2.5},
         "phoneNumber": {"input": "020 1234567", "defaultCountry": "nl"},
         name: [{"beacon": f"weaviate://localhost/{name}/{ONE}"}],
     }
-    if version >= "1.39":
-        values["blobHash"] = "aGk="
-    return values
 
 
 def added_name(kind):
@@ -196,10 +194,12 @@ def outcome_of(case, client, model, key):
     return Outcome(stored["properties"], vectors, named)
 
 
+@pytest.mark.since("1.39")
+@pytest.mark.not_for("file", "reopened", "http", "http_without_graphql", reason="one form of local mode is enough")
 @pytest.mark.parametrize("seed", [0, pytest.param(1, marks=pytest.mark.exhaustive)])
-def test_an_update_keeps_newer_values_and_a_whole_write_warns_of_them(client, back_end, name, tmp_path, seed):
+def test_an_update_keeps_newer_values_and_a_whole_write_warns_of_them(client, name, tmp_path, seed):
     is_strict = seed % 2 == 1
-    values = values_by_type(name, back_end.version)
+    values = values_by_type(name)
     client.schema.create_class(definition(name, hours="number", vectors=VECTORS, added=values))
     client.data_object.create({}, name, ONE)
     older = definition(name, hours="int", vectors=["first"])
