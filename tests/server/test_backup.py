@@ -5,6 +5,8 @@ from uuid import uuid4
 import pytest
 
 from tests.support import local_mode
+from tests.support.definitions import ONE, stored
+from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import BackupFailedException, ServerTooOldError, UnexpectedStatusCodeException
 
 
@@ -93,6 +95,58 @@ def test_a_backup_in_another_location_is_restored_from_there(client, article, ba
     assert (tmp_path / backup_id.lower()).is_dir()
     assert client.backup.get_create_status(backup_id, "filesystem", path=str(tmp_path))["status"] == "SUCCESS"
     assert client.schema.exists(article)
+
+
+@pytest.mark.only("1.39")
+@pytest.mark.not_for("1.39_without_graphql", reason="backups don't use GraphQL")
+def test_a_restore_follows_an_alias_of_the_user(client, article, name, backup_id):
+    client.schema.create_class({"class": f"{name}Blue"})
+    client.alias.create(name, f"{name}Blue")
+    client.backup.create(backup_id, "filesystem", [name, article], wait_for_completion=True)
+
+    client.schema.delete_class(article)
+    excluding = client.backup.restore(backup_id, "filesystem", exclude_classes=name, wait_for_completion=True)
+    client.schema.delete_class(f"{name}Blue")
+    including = client.backup.restore(backup_id, "filesystem", include_classes=name, wait_for_completion=True)
+
+    assert (excluding["classes"], including["classes"]) == ([article], [f"{name}Blue"])
+
+
+@pytest.mark.only("1.39")
+@pytest.mark.not_for(*local_mode.BACK_ENDS, reason="it has one location")
+@pytest.mark.not_for("1.39_without_graphql", reason="backups don't use GraphQL")
+def test_a_name_is_excluded_from_backups_before_and_after_it_became_an_alias(client, article, name, tmp_path):
+    options = {"wait_for_completion": True, "path": tmp_path}
+    client.schema.create({"classes": [{"class": name}, {"class": f"{name}_v2"}]})
+    client.backup.create("before", "filesystem", [name, article], **options)
+    client.schema.delete_class(name)
+    client.alias.create(name, f"{name}_v2")
+    client.backup.create("after", "filesystem", [name, article], **options)
+
+    for backup in ("before", "after"):
+        client.schema.delete_class(article)
+        restored = client.backup.restore(backup, "filesystem", exclude_classes=name, **options)
+
+        assert restored["classes"] == [article]
+
+
+@pytest.mark.only("1.30", "1.39")
+@pytest.mark.not_for("1.39_without_graphql", reason="backups don't use GraphQL")
+def test_only_newer_servers_save_the_objects_of_inactive_tenants(client, back_end, make_class, backup_id):
+    notes, tenants = make_class(multiTenancyConfig={"enabled": True}), ["anna", "ben"]
+    client.schema.add_class_tenants(notes, tenants)
+    for tenant in tenants:
+        client.data_object.create({"title": "Tides"}, notes, ONE, tenant=tenant)
+    client.schema.update_class_tenants(notes, [Tenant("ben", TenantActivityStatus.COLD)])
+
+    saved = client.backup.create(backup_id, "filesystem", notes, wait_for_completion=True)
+    client.schema.delete_class(notes)
+    client.backup.restore(backup_id, "filesystem", wait_for_completion=True)
+    client.schema.update_class_tenants(notes, [Tenant("ben", TenantActivityStatus.HOT)])
+
+    with_objects = [tenant for tenant in tenants if stored(client, notes, tenant=tenant)]
+    assert saved["status"] == "SUCCESS"
+    assert with_objects == (["anna"] if back_end.version == "1.30" else tenants)
 
 
 @pytest.mark.only("1.24")

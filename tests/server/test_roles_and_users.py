@@ -1,5 +1,6 @@
 """`client.roles` and `client.users`, on real servers with the settings of the guide."""
 
+import re
 from datetime import UTC, datetime
 from functools import partial
 from uuid import UUID, uuid4
@@ -11,7 +12,12 @@ from tests.server.roles_guide import GUIDE, SETTINGS
 from tests.support.blocking_facade import blocking_client
 from tests.support.pages import blocks, provide_library, shown_output
 from tests.support.servers import NEWEST
-from weaviate.exceptions import ServerTooOldError, UnauthorizedException, UnexpectedStatusCodeException
+from weaviate.exceptions import (
+    BackupFailedException,
+    ServerTooOldError,
+    UnauthorizedException,
+    UnexpectedStatusCodeException,
+)
 from weaviate.rbac import CurrentUser, Permissions, Role, RoleMember
 
 ALL = {"create": True, "read": True, "update": True, "delete": True}
@@ -40,6 +46,14 @@ def who_has(key, admin):
         return admin.with_options(headers={"Authorization": f"Bearer {key}"}).users.get_current()
     except UnauthorizedException:
         return None
+
+
+def user_with(permissions, admin, name):
+    """Return a client for a new user who has only these permissions."""
+    admin.roles.create(name, permissions)
+    key = admin.users.create(name)
+    admin.users.assign_roles(name, name)
+    return admin.with_options(headers={"Authorization": f"Bearer {key}"})
 
 
 def test_the_guide_runs_and_prints_what_it_shows(server, capsys, tmp_path, monkeypatch):
@@ -202,6 +216,114 @@ def test_a_role_is_changed_and_deleted(admin, name):
     admin.roles.delete(name)
     admin.roles.delete(name)
     assert not admin.roles.exists(name)
+
+
+@pytest.mark.parametrize("admin", ["1.30"], indirect=True)
+def test_an_older_server_stops_removing_at_a_permission_that_the_role_lacks(admin, name):
+    granted = Permissions.data("Note", read=True, update=True)
+    admin.roles.create(name, granted)
+    removed = [
+        {"action": action, "data": {"collection": "Note"}} for action in ("read_data", "create_data", "update_data")
+    ]
+
+    admin.rest.authz.remove_permissions(name, body={"permissions": removed})
+
+    assert [each.action for each in admin.roles.get(name).permissions] == ["update_data"]
+
+
+def test_permissions_are_removed_although_the_role_lacks_some_of_them(admin, name):
+    admin.roles.create(name, Permissions.data("Note", read=True, update=True, delete=True))
+
+    admin.roles.remove_permissions(name, Permissions.data("Note", create=True, update=True, delete=True))
+    assert [each.action for each in admin.roles.get(name).permissions] == ["read_data"]
+
+    admin.roles.remove_permissions(name, Permissions.data("Note", **ALL))
+    assert admin.roles.get(name) == Role(name, ())
+
+
+def test_built_in_roles_have_their_permissions(admin):
+    roles, deleting = ["admin", "root", "viewer"], Permissions.data("*", delete=True)
+
+    assert [role for role in roles if admin.roles.has_permissions(role, deleting)] == ["admin", "root"]
+    for role in roles:
+        assert admin.roles.has_permissions(role, admin.roles.get(role).permissions)
+
+
+@pytest.mark.parametrize(
+    ("pattern", "matches"),
+    [
+        ("*", {"Article", "Articles", "OldArticle"}),
+        ("Article", {"Article"}),
+        ("Article*", {"Article", "Articles"}),
+        ("Article.*", {"Articles"}),
+    ],
+)
+def test_the_patterns_of_the_guide_match_what_it_says(admin, name, pattern, matches):
+    classes = {"Article", "Articles", "OldArticle"}
+    admin.schema.ensure({"classes": [{"class": each} for each in classes]})
+    reader = user_with(Permissions.classes(pattern, read=True), admin, name)
+
+    visible = {item["class"] for item in reader.schema.get()["classes"]}
+
+    assert f'`"{pattern}"`' in GUIDE.read_text("utf-8")
+    assert visible & classes == matches
+
+
+@pytest.mark.parametrize("admin", [NEWEST], indirect=True)
+def test_a_permission_can_name_the_group_of_the_guide_but_none_with_a_slash(admin, name):
+    (group,) = re.findall(r'groups\.assign_roles\("(.+?)"', GUIDE.read_text("utf-8"))
+    manager = user_with(Permissions.groups(group, read=True), admin, name)
+
+    assert manager.users.groups.get_roles(group) == admin.users.groups.get_roles(group)
+    with pytest.raises(UnexpectedStatusCodeException, match="must not contain '/'"):
+        admin.roles.add_permissions(name, Permissions.groups(f"/{group}", read=True))
+
+
+@pytest.mark.parametrize("admin", [NEWEST, f"{NEWEST}_asyncio"], indirect=True)
+def test_a_role_for_a_class_changes_it_through_its_alias(admin, name):
+    alias = name.title()
+    notes = f"{alias}_v2"
+    admin.schema.create_class({"class": alias, "multiTenancyConfig": {"enabled": True}})
+    admin.schema.add_class_tenants(alias, ["anna"])
+    admin.data_object.create({"text": "Buy bread"}, alias, tenant="anna")
+    admin.schema.apply({"class": alias, "vectorIndexType": "flat"})
+    permissions = [Permissions.tenants(notes, **ALL), Permissions.backups(notes)]
+    user = user_with(permissions, admin, name)
+
+    user.schema.add_class_tenants(alias, ["ben"])
+    with pytest.raises(UnexpectedStatusCodeException, match="403"):
+        user.schema.remove_class_tenants(alias, ["anna"])
+    admin.roles.add_permissions(name, Permissions.classes(notes, **ALL))
+    user.schema.remove_class_tenants(alias, ["anna"])
+    user.schema.property.create(alias, {"name": "words", "dataType": ["int"]})
+    saved = user.backup.create(name, "filesystem", alias, wait_for_completion=True)
+
+    assert [tenant.name for tenant in admin.schema.get_class_tenants(notes)] == ["ben"]
+    assert [each["name"] for each in admin.schema.get(notes)["properties"]] == ["text", "words"]
+    assert saved["classes"] == [notes]
+    with pytest.raises(UnexpectedStatusCodeException, match="403"):
+        user.schema.delete_class(alias)
+    admin.roles.add_permissions(
+        name, [Permissions.classes(alias, delete=True), Permissions.aliases(alias, delete=True)]
+    )
+    user.schema.delete_class(alias)
+    assert not admin.schema.exists(notes)
+
+
+@pytest.mark.parametrize("admin", ["1.39"], indirect=True)
+def test_a_failed_restore_by_a_key_for_one_class_replaces_users_and_roles(admin, name):
+    admin.schema.create_class({"class": name})
+    operator = user_with(Permissions.backups(name), admin, name)
+    old_key = admin.users.create(f"{name}-old")
+    operator.backup.create(name, "filesystem", name, wait_for_completion=True)
+    admin.users.delete(f"{name}-old")
+    admin.roles.create(f"{name}-new", Permissions.cluster())
+
+    with pytest.raises(BackupFailedException, match="already exists"):
+        operator.backup.restore(name, "filesystem", wait_for_completion=True, restore_users=True, restore_roles=True)
+
+    assert who_has(old_key, admin).name == f"{name}-old"
+    assert not admin.roles.exists(f"{name}-new")
 
 
 def test_a_user_gets_and_loses_roles(admin, name):

@@ -36,6 +36,18 @@ def test_tenants_come_and_go(client, shared):
 
 
 @pytest.mark.since("1.30")
+def test_a_tenant_has_the_status_that_it_was_given_by_the_newer_name(client, shared):
+    active, inactive = TenantActivityStatus.ACTIVE, TenantActivityStatus.INACTIVE
+    client.schema.add_class_tenants(shared, [Tenant("ada", active), Tenant("bob", inactive)])
+
+    found = statuses(client, shared)
+
+    assert found == {"ada": active, "bob": inactive}
+    assert [name for name, status in found.items() if status != active] == ["bob"]
+    assert found["ada"] is HOT
+
+
+@pytest.mark.since("1.30")
 def test_a_tenant_with_two_statuses_is_refused(client, shared):
     with pytest.raises(UnexpectedStatusCodeException, match="ada.* (multiple times|twice)"):
         client.schema.add_class_tenants(shared, [Tenant("ada"), Tenant("ada", COLD)])
