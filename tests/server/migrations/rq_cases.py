@@ -4,7 +4,7 @@ import tempfile
 import time
 import warnings
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from uuid import uuid4
 
 import weaviate
@@ -12,6 +12,7 @@ from tests.server.migrations.recall import COUNT, UNNAMED, DrawnVectors
 from tests.support.definitions import classes_like, prop
 from tests.support.servers import wait_until_writable
 from weaviate.cli.command_line import main
+from weaviate.exceptions import ClassNotFoundError
 
 ON = {"enabled": True}
 NEEDS_COPY = {"invertedIndexConfig": {"indexNullState": True}}
@@ -96,7 +97,8 @@ class Case:
 
     def store(self, client, targets, count, tenant):
         """Store objects, and wait until they are indexed."""
-        wait_until_writable(client, self.name)
+        with suppress(ClassNotFoundError):  # a node of a cluster may not have the new class yet
+            wait_until_writable(client, self.name)
         self.drawn.store(client, self.name, targets, range(count), tenant if self.has_tenants else None)
         client.batch.wait_for_vector_indexing()
 
