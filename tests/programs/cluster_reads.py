@@ -3,6 +3,7 @@
     python -m tests.programs.cluster_reads 1.39 [--first 1000] [--seeds 125] [--only vector_groups facets]
 
 Each seed draws one read of each of the 16 kinds. The program prints what fails, and then exits with status 1.
+On 1.24, searches within a distance fail by a known bug of the server.
 """
 
 import argparse

@@ -185,9 +185,12 @@ def wait_until_writable(http):
 def url_for(nodes, class_name, *, is_remote):
     """Return the URL of a node that has a shard of the class, or with `is_remote`, of one that has none."""
     with nodes.http() as http:
-        statuses = http.get(f"{nodes.urls[0]}/v1/nodes/{class_name}?output=verbose").json()["nodes"]
-    name = next(node["name"] for node in statuses if bool(node.get("shards")) != is_remote)
-    return nodes.urls[int(name.removeprefix("weaviate-"))]
+        statuses = http.get(f"{nodes.urls[0]}/v1/nodes?output=verbose").json()["nodes"]
+    for node in statuses:
+        has_shard = any(shard["class"] == class_name for shard in node.get("shards") or ())
+        if has_shard != is_remote:
+            return nodes.urls[int(node["name"].removeprefix("weaviate-"))]
+    raise AssertionError(f"no node fits {class_name}: {statuses}")
 
 
 @dataclass
