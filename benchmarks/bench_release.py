@@ -1,0 +1,92 @@
+"""Everyday calls on a real server, next to an earlier release: `python -m benchmarks.bench_release [COMMIT]`.
+
+Needs the binary of a server of 1.39, as the tests do. The two releases take turns, as in `bench_server.py`.
+"""
+
+from __future__ import annotations
+
+import json
+import shutil
+import subprocess
+import sys
+import tempfile
+from contextlib import ExitStack
+from pathlib import Path
+
+from weaviate_codegen.cli import main as codegen
+
+import weaviate
+from benchmarks.bench_server import HEADER, Work, Worker, measure
+from benchmarks.harness import ROOT, print_table
+from tests.support import servers
+
+LAST_RELEASE = "eb8e7979"
+
+PROPERTIES = [{"name": "title", "dataType": ["text"]}, {"name": "number", "dataType": ["int"]}]
+WORKS = (
+    Work("10 rows", 40, 20),
+    Work("a grouped search", 40, 20),
+    Work("1,000 typed rows", 40, 2),
+    Work("import of 20,000 typed objects", 4, imports=20_000, warms_up=False),
+)
+
+PROGRAM = """
+import sys, time
+
+url, *sys.path[:0] = sys.argv[1:]
+import weaviate
+from library import Article, Imported
+
+client = weaviate.Client(url)
+works = {
+    "10 rows": lambda: client.query.get("Article", ["title", "number"]).with_limit(10).do(),
+    "a grouped search": lambda: (
+        client.query.get("Article")
+        .with_near_vector({"vector": [1, 0]})
+        .with_group_by(["title"], 5, 3)
+        .with_additional("group { minDistance hits { title number } }")
+        .do()["data"]["Get"]["Article"][4]
+    ),
+    "1,000 typed rows": lambda: [(row.title, row.number) for row in client.query.get(Article).with_limit(1000).do()],
+    "import of 20,000 typed objects": lambda: client.batch.import_objects(
+        [Imported(title="Tides", number=number) for number in range(20_000)], Imported, progress=False
+    ),
+}
+for line in sys.stdin:
+    runs, name = line.strip().split(" ", 1)
+    wall, cpu = time.perf_counter(), time.process_time()
+    for _ in range(int(runs)):
+        works[name]()
+    print(1000 * (time.perf_counter() - wall) / int(runs), 1000 * (time.process_time() - cpu) / int(runs), flush=True)
+"""
+
+
+def prepare(folder: Path, commit: str) -> None:
+    """Write the sources of a commit, and the typed classes that both releases use."""
+    archive = folder / "release.zip"
+    subprocess.run(["git", "archive", "--output", archive, commit, "weaviate", "generated"], cwd=ROOT, check=True)
+    shutil.unpack_archive(archive, folder / "release")
+    classes = [{"class": name, "properties": PROPERTIES} for name in ("Article", "Imported")]
+    (folder / "schema.json").write_text(json.dumps({"classes": classes}))
+    codegen(["classes", f"--schema={folder / 'schema.json'}", f"--out={folder / 'library.py'}"])
+
+
+def main(commit: str = LAST_RELEASE) -> None:
+    with tempfile.TemporaryDirectory() as temporary, servers.temporary("1.39") as server, ExitStack() as running:
+        folder = Path(temporary)
+        prepare(folder, commit)
+        client = running.enter_context(weaviate.Client(server.url))
+        client.schema.create_class({"class": "Article", "properties": PROPERTIES})
+        with client.batch(raise_on_error=True) as batch:
+            for number in range(1000):
+                batch.add_data_object({"title": f"Part {number % 20}", "number": number}, "Article", vector=[9, number])
+        workers: dict[str, Worker] = {}
+        for name, root in ("ours", ROOT), (commit, folder / "release"):
+            worker = Worker([sys.executable, "-c", PROGRAM, server.url, root, root / "generated", folder])
+            workers[name] = running.enter_context(worker)
+        rows = [row for work in WORKS for row in measure(work, workers, client)]
+    print_table(HEADER, rows, "Weaviate 1.39 on loopback, medians in milliseconds")
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
