@@ -43,7 +43,7 @@ def running(memory: int = 100 * 2**20) -> Iterator[Path]:
             ray.data.DataContext.get_current().enable_progress_bars = False
             yield Path(folder)
         finally:
-            ray.shutdown()
+            ray.shutdown(wait_for_processes=True)
 
 
 def start(memory: int, folder: str) -> None:
@@ -64,7 +64,7 @@ def start(memory: int, folder: str) -> None:
         except Exception as error:
             if not attempts_left or "timed out during startup" not in str(error):
                 raise
-            ray.shutdown()
+            ray.shutdown(wait_for_processes=True)
 
 
 def wait_for_node(get_node: Callable[..., Any], *arguments: Any) -> Any:
