@@ -132,7 +132,7 @@ def wait_until_writable(client: weaviate.Client, name: str) -> None:
     """Wait after a change of a class's settings. Servers keep its shards read-only a little beyond their response."""
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard.go#L621-L625
     give_up = time.monotonic() + 120
-    while any(shard["status"] == "READONLY" for shard in client.schema.get_class_shards(name)):
+    while any(shard.get("status") in {"READONLY", None} for shard in client.schema.get_class_shards(name)):
         assert time.monotonic() < give_up, f"{name} stays read-only"
         time.sleep(0.01)
 

@@ -487,3 +487,21 @@ def test_one_error_of_a_read_only_shard_is_the_reason_for_all_objects_that_it_re
         Scene("new alias").apply(before=lambda text: results if text.startswith("POST /v1/batch/objects") else None)
 
     assert {uuid for (_, uuid), reason in caught.value.failed.items() if "read-only" in reason} == {ONE, TWO}
+
+
+class ShardWithoutStatus(Remote):
+    """Weaviate 1.40, if the node with the shard of the recreated class does not have that class yet."""
+
+    def respond(self, line, body, send):
+        response = send()
+        if line == "GET /v1/schema/Article/shards" and "DELETE /v1/schema/Article" in self.lines:
+            return answer(200, [{"name": shard["name"]} for shard in response.json()])
+        return response
+
+
+def test_a_refill_goes_on_if_a_new_shard_has_no_status_yet():
+    scene = ShardWithoutStatus("refill")
+
+    scene.apply()
+
+    assert scene.objects() == CONVERTED
