@@ -9,31 +9,18 @@ failure. After a failure, it exits with status 1.
 import argparse
 import logging
 import sys
-import tempfile
 import traceback
 import warnings
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
 from functools import partial
 
 import weaviate
-from tests.programs.three_nodes import ThreeNodes
+from tests.programs.three_nodes import server_or_cluster
 from tests.server.migrations.class_pairs import Pair
 from tests.server.migrations.pair_runs import EXPECTED_WARNINGS, FINISHED, check_migration
 from tests.server.migrations.two_models import serving_models
 from tests.support import servers
-
-
-@contextmanager
-def running(args, settings):
-    """Run a server or a cluster, and yield its URL."""
-    if args.three_nodes:
-        with tempfile.TemporaryDirectory() as folder, ThreeNodes(args.version, folder, settings=settings) as cluster:
-            yield cluster.urls[1]
-    else:
-        with servers.temporary(args.version, settings) as server:
-            yield server.url
 
 
 def run(url, pair):
@@ -61,7 +48,7 @@ def main():
     warnings.filterwarnings("ignore", EXPECTED_WARNINGS)
     with (
         serving_models() as models,
-        running(args, models.server_settings(args.version)) as url,
+        server_or_cluster(args.version, models.server_settings(args.version), three_nodes=args.three_nodes) as url,
         ThreadPoolExecutor(args.at_once) as pool,
     ):
         pairs = [Pair(seed, args.version, models) for seed in range(args.first, args.last + 1)]

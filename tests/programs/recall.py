@@ -10,16 +10,15 @@ writes, and must then finish with all objects, RQ and their recall. After a fail
 import argparse
 import logging
 import sys
-import tempfile
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from functools import partial
 
 import httpx2
 
 import weaviate
-from tests.programs.three_nodes import ThreeNodes
+from tests.programs.three_nodes import server_or_cluster
 from tests.server.migrations import rq_cases
 from tests.server.migrations.rq_cases import HARMLESS, NEEDS_COPY, REFILL, TOLERANCE, WARNED, Case
 from tests.support import servers
@@ -27,17 +26,6 @@ from tests.support.definitions import stored
 from tests.support.migrations import Crash
 
 KILLED = [("both kinds, one empty", {"alias": True}), ("both kinds", REFILL), ("empty tenant", REFILL)]
-
-
-@contextmanager
-def running(args):
-    settings = {"ASYNC_INDEXING": "true", "QUEUE_SCHEDULER_INTERVAL": "50ms"} if args.async_indexing else {}
-    if args.three_nodes:
-        with tempfile.TemporaryDirectory() as folder, ThreeNodes(args.version, folder, settings=settings) as cluster:
-            yield cluster.urls[1]
-    else:
-        with servers.temporary(args.version, settings) as server:
-            yield server.url
 
 
 def run_calls(new_case, expected, only):
@@ -122,7 +110,8 @@ def main():
     parser.add_argument("--kills", action="store_true")
     args = parser.parse_args()
     logging.getLogger("weaviate").setLevel(logging.ERROR)
-    with running(args) as url:
+    settings = {"ASYNC_INDEXING": "true", "QUEUE_SCHEDULER_INTERVAL": "50ms"} if args.async_indexing else {}
+    with server_or_cluster(args.version, settings, three_nodes=args.three_nodes) as url:
         new_case = partial(Case, url, seed=args.seed, bits=args.bits)
         expected = rq_cases.direct_recall(url, args.seed, args.bits)
         outcomes = Counter(run_kills(new_case, expected) if args.kills else run_calls(new_case, expected, args.only))

@@ -2,8 +2,9 @@
 
 import os
 import subprocess
+import tempfile
 import time
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import NamedTuple
 
@@ -137,3 +138,14 @@ class ThreeNodes:
                 self.check_running()
                 time.sleep(0.5)
         raise TimeoutError(f"the cluster is not healthy: see the logs in {self.folder}")
+
+
+@contextmanager
+def server_or_cluster(version, settings, *, three_nodes):
+    """Run a server or a cluster, and yield its URL."""
+    if three_nodes:
+        with tempfile.TemporaryDirectory() as folder, ThreeNodes(version, folder, settings=settings) as cluster:
+            yield cluster.urls[1]
+    else:
+        with servers.temporary(version, settings) as server:
+            yield server.url
