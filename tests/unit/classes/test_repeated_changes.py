@@ -105,6 +105,32 @@ def test_a_list_that_has_only_the_program_s_items_is_repeated(client, folder):
     assert values_at(client, "south")["readers"] == ["sales", "support"]
 
 
+@pytest.mark.parametrize("show", [repr, lambda folder: folder._repr_html_()], ids=["as text", "in a notebook"])
+def test_showing_an_object_does_not_change_what_is_repeated(client, folder, show):
+    assert "user 0" in show(folder)
+    folder.readers = ["sales"]
+    folder.quota = None
+
+    for tenant in "north", "south":
+        client.data_object.update(folder, tenant=tenant)
+
+    assert values_at(client, "south") == {"name": "plans", "readers": ["sales"]}
+
+
+def test_a_list_that_was_taken_before_printing_is_still_not_repeated(client, folder):
+    readers = folder.readers
+    readers.append("support")
+    assert "readers=['user 0', 'support']" in repr(folder)
+    readers.append("sales")
+    client.data_object.update(folder)
+
+    with pytest.warns(UserWarning, match=r"leaves out Folder\.readers"):
+        client.data_object.update(folder, tenant="south")
+
+    assert values_at(client, "north")["readers"] == ["user 0", "support", "sales"]
+    assert values_at(client, "south")["readers"] == ["user 2"]
+
+
 def test_the_write_of_a_copy_does_not_count_for_its_original(client, folder):
     folder.name = "shared"
     twin = copy.copy(folder)
