@@ -43,6 +43,18 @@ def test_an_object_remembers_its_first_tenant_until_it_returns_there(client, pla
     assert client.data_object.exists(plan)  # without a warning
 
 
+@pytest.mark.parametrize("write", ["update", "replace"])
+def test_a_uuid_that_the_program_sets_leads_back_to_the_first_tenant(client, plan, write):
+    plan.uuid = TWO
+    client.data_object.create(plan, tenant="south")
+    plan.uuid = ONE
+    plan.price = 2
+
+    getattr(client.data_object, write)(plan, tenant="north")  # without a warning
+
+    assert stored(client, "Plan", tenant="north") == {ONE: {"code": "basic", "price": 2}}
+
+
 def test_an_object_whose_uuid_was_removed_has_no_original(client, plan):
     plan.uuid = None
 
