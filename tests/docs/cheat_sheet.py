@@ -29,7 +29,7 @@ client.data_object.create(author)
 articles = [Article(slug="eels", title="Eels", word_count=2100)]
 vector, vectors = [1.0, 0.0], [[0.0, 1.0]]
 def embed(texts: list[str]) -> list[list[float]]:
-    return vectors * len(texts)
+    return [vector if "tides" in text else vectors[0] for text in texts]
 """
 NEW_QUERY = "query = client.query.get(Article)"
 SLUGS = {

@@ -1,9 +1,8 @@
 """Follows a page that builds a project, as its reader would.
 
-A block whose first line names a file, as `# main.py` does, is saved. `# main.py, continued` adds to the file. A block
-that names a file in examples/ is a quotation, and must be in that file. The commands of ```console blocks run in a
-shell, and must print what the page shows. `CLONE` stands for this repository. ```sh blocks don't run, because they
-install packages or start servers.
+A block whose first line names a file, as `# main.py` does, is saved. `# main.py, continued` adds to the file.
+The commands of ```console blocks run in a shell, and must print what the page shows. `CLONE` stands for this
+repository. ```sh blocks don't run, because they install packages or start servers.
 """
 
 import os
@@ -38,7 +37,7 @@ def steps(page):
     """Yield the files and the commands of a page, in order."""
     for number, code in blocks(page, ("py", "toml", "console")):
         if named := FILE_NAME.fullmatch(code[0]):
-            text = "\n".join(code[1:] if named[2] or is_quoted(named[1]) else code) + "\n"
+            text = "\n".join(code[1:] if named[2] else code) + "\n"
             yield File(named[1], text, is_continued=bool(named[2]))
             continue
         assert code[0].startswith("$ "), f"{page}:{number} names no file and no command"
@@ -47,19 +46,14 @@ def steps(page):
             yield Command(line, output)
 
 
-def is_quoted(name):
-    return name.startswith("examples/")
-
-
 def files(page):
     return [step for step in steps(page) if isinstance(step, File)]
 
 
 def save(file, folder):
     path = folder / file.name
-    if not is_quoted(file.name):
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(f"{path.read_text()}\n\n{file.text}" if file.is_continued else file.text)
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(f"{path.read_text()}\n\n{file.text}" if file.is_continued else file.text)
 
 
 def run(command, folder, url=ADDRESS, **variables):

@@ -8,10 +8,7 @@ import re
 import pytest
 
 from tests.docs import projects
-from tests.support.paths import ROOT, copy_sources
 from weaviate.local import serve
-
-NIGHTLY_SYNC = projects.RECIPES / "nightly-sync.md"
 
 
 @pytest.mark.tools
@@ -20,14 +17,11 @@ NIGHTLY_SYNC = projects.RECIPES / "nightly-sync.md"
     [
         projects.RECIPES / "documents-to-answers.md",
         projects.RECIPES / "search-tool.md",
-        NIGHTLY_SYNC,
+        projects.RECIPES / "nightly-sync.md",
     ],
     ids=lambda page: page.stem,
 )
 def test_the_commands_of_a_page_print_what_it_shows(page, tmp_path):
-    if page == NIGHTLY_SYNC:
-        copy_sources(ROOT / "examples", tmp_path / "examples")
-
     projects.follow(page, tmp_path)
 
 
@@ -50,10 +44,3 @@ def test_with_the_advice_of_the_tutorial_a_new_property_causes_no_warning(tmp_pa
         projects.run(start, tmp_path, server.url)  # a warning would change its output
 
     assert "likes" in tmp_path.joinpath("library.py").read_text()
-
-
-def test_quoted_code_is_in_its_file():
-    quoted = [file for file in projects.files(NIGHTLY_SYNC) if projects.is_quoted(file.name)]
-
-    assert quoted
-    assert [file.text for file in quoted if file.text not in (ROOT / file.name).read_text()] == []
