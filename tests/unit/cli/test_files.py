@@ -246,6 +246,18 @@ def test_a_filter(command: Command, library: Path, tmp_path: Path) -> None:
     assert len((tmp_path / "few.csv").read_text().splitlines()) == 4
 
 
+def test_the_summary_of_an_export_says_if_it_lacks_the_vectors(command: Command, library: Path) -> None:
+    with weaviate.Client(path=library) as client:
+        client.data_object.create({"title": "Tides"}, "Article", vector=[1, 2])
+    export = ("export", "--class", "Article", "--url", library, "--out", "-")
+
+    plain, with_vectors = command(*export), command(*export, "--vectors")
+
+    assert plain.err.endswith(" s, without vectors (add --vectors to keep them)\n")
+    assert with_vectors.err.endswith(" s\n")
+    assert json.loads(with_vectors.out)["vector"] == [1, 2]
+
+
 def test_a_filter_by_a_whole_text(command: Command, library: Path) -> None:
     with weaviate.Client(path=library) as client:
         client.batch.import_objects([{"title": "a.pdf"}, {"title": "b.pdf"}], "Article")
