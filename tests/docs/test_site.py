@@ -40,6 +40,13 @@ BUILDING_BLOCKS = {
 INTERNAL_METHODS = {"check_tenant", "rows"}
 """The methods of typed queries that only `multi_get` calls."""
 
+PHONE, LAPTOP = 390, 1366
+CUT_OFF_EXAMPLES = """
+    [...document.querySelectorAll("article pre:not(.mermaid), article .table-wrapper")]
+        .filter(block => block.scrollWidth > block.clientWidth)
+        .map(block => block.innerText.slice(0, 60))
+"""
+
 PATIENCE = 600_000
 """Milliseconds to wait for the browser. Playwright's 30 s are too short for a busy machine."""
 
@@ -148,6 +155,12 @@ def test_the_reference_shows_the_typed_results_of_reads(site, method, result):
     assert f"→ {result}" in text
 
 
+def test_the_page_of_the_batch_begins_with_its_main_calls(site):
+    members = re.findall(r'id="weaviate.batch.Batch.(\w+)"', site.joinpath("api", "batch.html").read_text("utf-8"))
+
+    assert members[:4] == ["import_objects", "update_objects", "delete_objects", "add_data_object"]
+
+
 class Handler(http.server.SimpleHTTPRequestHandler):
     def log_message(self, *_):
         """No log."""
@@ -178,24 +191,28 @@ def open_page(browser, **options):
     return page
 
 
-def test_every_page_fits_a_phone_and_needs_no_other_host(site, url, browser):
+def test_every_page_fits_a_phone_and_a_laptop_and_needs_no_other_host(site, url, browser):
     pages = sorted(path.relative_to(site).as_posix() for path in site.rglob("*.html"))
-    page = open_page(browser, viewport={"width": 390, "height": 800})
-    messages, requests, too_wide = [], [], []
+    page = open_page(browser)
+    messages, requests, too_wide, cut_off = [], [], [], []
     page.on("console", lambda message: messages.append(message.text))
     page.on("pageerror", lambda error: messages.append(str(error)))
     page.on("request", lambda request: requests.append(request.url))
 
     for name in pages:
         page.goto(url + name)
-        if page.evaluate("document.documentElement.scrollWidth") > 390:
-            too_wide.append(name)
+        for width in PHONE, LAPTOP:
+            page.set_viewport_size({"width": width, "height": 800})
+            if page.evaluate("document.documentElement.scrollWidth") > width:
+                too_wide.append((name, width))
+        cut_off += [(name, text) for text in page.evaluate(CUT_OFF_EXAMPLES)]
 
     page.close()
     assert len(pages) > 30
     assert messages == []
     assert [request for request in requests if not request.startswith((url, "data:"))] == []
     assert too_wide == []
+    assert cut_off == []
 
 
 def test_dark_mode_changes_text_and_diagrams(url, browser):
