@@ -187,6 +187,15 @@ def test_a_grouped_task_reads_the_objects_in_their_order(world, search):
     assert calls["embed"] <= (2 if "within" in search or "certainty" in search else 1)
 
 
+def test_with_a_depth_a_grouped_task_reads_only_the_results_of_a_hybrid_search(world):
+    search = world.reports().with_hybrid("waves", depth=100).with_limit(3)
+
+    answer, calls = world.ours(search.with_generate(grouped_task="Sum up"))
+
+    assert calls == {"embed": 1, "generate": 1}
+    assert rows_of(answer)[0]["_additional"]["generate"]["groupedResult"].count("Report") == 3
+
+
 def test_a_hybrid_page_with_a_depth_pays_for_one_embedding_and_its_own_objects(world):
     page = world.reports().with_hybrid("waves", depth=200).with_limit(4).with_offset(150).with_additional("score")
 
