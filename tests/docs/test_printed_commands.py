@@ -10,6 +10,7 @@ from weaviate_codegen import cli as codegen
 
 from tests.support.pages import PAGES
 from tests.support.paths import ROOT
+from weaviate import __version__
 from weaviate.cli import command_line
 
 PROGRAMS = {"weaviate": command_line, "weaviate-typed": command_line, "weaviate-codegen": codegen}
@@ -96,6 +97,25 @@ def test_a_command_in_a_sentence_may_lack_arguments_but_has_no_wrong_ones(words,
 
 def test_a_missing_option_is_an_error(parse):
     assert "required: --url" in parse(["weaviate-typed", "import", "pages.jsonl", "--class", "Page"]).err
+
+
+@pytest.mark.parametrize("program", PROGRAMS)
+def test_each_program_prints_the_version_of_the_package(program, parse):
+    assert parse([program, "--version"]).out.split() == ["weaviate-typed", __version__]
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "weaviate-codegen messages --proto proto --version 1.40.0",
+        "weaviate-codegen messages --proto proto --version=1.40.0",
+        "weaviate-codegen messages --proto proto --ver 1.40.0",
+        "weaviate-typed import rows.csv --url library.db --ve embedding",
+        "weaviate-typed import rows.csv --url library.db --ve=embedding",
+    ],
+)
+def test_behind_a_subcommand_version_and_its_abbreviations_are_options_of_the_subcommand(command, parse):
+    assert tuple(parse(command.split())) == ("", "")
 
 
 def test_commands_are_found_wherever_pages_print_them():

@@ -11,7 +11,7 @@ from itertools import takewhile
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from weaviate.types import printable
-from weaviate.version import install_command, manual_hint
+from weaviate.version import __version__, install_command, manual_hint, package_name
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Generator, Iterable, Sequence
@@ -35,6 +35,11 @@ class CommandParser(argparse.ArgumentParser):
         """Parse the arguments, and keep them for `without_secrets`."""
         self._given = sys.argv[1:] if args is None else list(args)
         return super().parse_known_args(self._given, namespace)
+
+    def add_version_option(self) -> None:
+        """Add `--version`, which prints the name and the version of the installed package."""
+        version = f"{package_name()} {__version__}"
+        self.add_argument("--version", action="version", version=version, help="show the package's version and exit")
 
     def format_help(self) -> str:
         """Return the help, and the folder of the manual. In an epilog, argparse would wrap that path."""
