@@ -1,7 +1,7 @@
 """Values and rules without I/O: arguments, class definitions, objects and uuids.
 
-On import, this file checks whether weaviate-client was installed over this package. The check can't be in
-`weaviate/__init__.py`, because that file is overwritten in this case. Other modules may be overwritten too, so this
+On import, this file checks whether another package has overwritten or deleted files of this one. The checks can't be in
+`weaviate/__init__.py`, because weaviate-client overwrites that file. Other modules may be overwritten too, so this
 file imports no module of this package.
 """
 
@@ -61,4 +61,29 @@ def _installed_sizes(distribution: str) -> dict[str, int]:
     return {str(file.locate()): file.size for each in found for file in each.files or () if file.size is not None}
 
 
+def _refuse_missing_shared_packages() -> None:
+    """Raise `ImportError` if uninstalling our other package has deleted shared files. Usually this costs one `stat`."""
+    if os.path.exists(os.path.join(os.path.dirname(_FOLDER), "weaviate_rest", "__init__.py")):
+        return
+    # In a clone, these are in other folders, and the generator must run even if its output is missing.
+    if _is_importable("weaviate_rest") or _is_importable("weaviate_codegen"):
+        return
+    own = "weaviate-typed-beside" if __name__.startswith("weaviate_typed") else "weaviate-typed"
+    raise ModuleNotFoundError(
+        f"weaviate_rest, a generated part of {own}, is missing. weaviate-typed and weaviate-typed-beside share their "
+        "generated packages and commands, so uninstalling one deletes files of the other. To repair the environment: "
+        f"pip uninstall {own} (with uv: uv pip uninstall {own}), then install it again.",
+        name="weaviate_rest",
+    )
+
+
+def _is_importable(package: str) -> bool:
+    """Return True if a package is on the path. A leftover folder without `__init__.py` does not count."""
+    from importlib.util import find_spec
+
+    spec = find_spec(package)
+    return spec is not None and spec.origin is not None
+
+
 _refuse_overwritten_folder()
+_refuse_missing_shared_packages()
