@@ -27,6 +27,7 @@ GUIDE = "docs/switching/installing-beside.md"
 NEW_NAME = "weaviate_typed"
 OFFICIAL = "# the official client"
 COMMAND = re.compile(r"(?<![\w./-])(?<!from )weaviate(?= (?:check|copy|export|import|schema|switch)\b)")
+INSTALL_BY_NAME = re.compile(r"pip install weaviate-typed(?!-)")
 STORED_TEXT = re.compile(r"\w+_MARK = ")
 RENAMED_FOLDERS = ("weaviate/", "weaviate_codegen/")
 RENAMED_PAGES = (
@@ -126,10 +127,11 @@ class RenamedFiles(BuildHookInterface):
     def _write_manual(self, rename: Renamer) -> Path:
         """Write the manual with the new name in its examples, and return its folder."""
         write_manual = runpy.run_path(str(PROJECT / "scripts" / "installed_manual.py"))["write_manual"]
-        manual: Path = write_manual(self._folder)
+        manual: Path = write_manual(self._folder, rename)
         for pattern in RENAMED_PAGES:
             for page in manual.glob(pattern):
-                page.write_bytes(rename(page.read_text("utf-8")).encode())
+                text = INSTALL_BY_NAME.sub(r"\g<0>-beside", page.read_text("utf-8"))
+                page.write_bytes(rename(text).encode())
         return manual
 
     def finalize(self, *_: object) -> None:

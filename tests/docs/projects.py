@@ -61,7 +61,7 @@ def run(command, folder, url=ADDRESS, **variables):
     inherited = {name: value for name, value in os.environ.items() if not re.match("PYTEST_|.*WEAVIATE_URL", name)}
     path = os.pathsep.join([str(Path(sys.executable).parent), os.environ["PATH"]])
     environ = inherited | {"PATH": path, "COLUMNS": "80", "NO_COLOR": "1", **variables}
-    line = command.line.replace(ADDRESS, url).replace("CLONE", shlex.quote(str(ROOT)))
+    line = command.line.replace(ADDRESS, url).replace("EXAMPLES", shlex.quote(str(ROOT / "examples")))
 
     done = subprocess.run(
         line, shell=True, cwd=folder, env=environ, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
@@ -72,11 +72,11 @@ def run(command, folder, url=ADDRESS, **variables):
 
 
 def save_files(page, folder):
-    """Save the files that a page shows, and those that it copies from the clone."""
+    """Save the files that a page shows, and those that it copies from the examples."""
     for step in steps(page):
         if isinstance(step, File):
             save(step, folder)
-        elif step.line.startswith("cp CLONE/"):
+        elif step.line.startswith("cp EXAMPLES/"):
             run(step, folder)
 
 

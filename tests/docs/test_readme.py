@@ -1,8 +1,6 @@
 """The examples of the README that need generated types, and its table of pages."""
 
-import os
 import re
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -11,7 +9,8 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 from tests.support.pages import blocks, shown_output
-from tests.support.paths import ROOT, copy_sources
+from tests.support.paths import ROOT
+from tests.support.tools import run_python
 from tests.typing import checkers
 
 README = ROOT / "README.md"
@@ -20,19 +19,15 @@ TYPED, SWITCH = (code for _, code in blocks(README, ("py",)))
 
 @pytest.fixture
 def library(tmp_path, monkeypatch):
-    """Start in a folder like a clone, and take the README's steps up to its command for types."""
-    clone = tmp_path / "clone"
-    copy_sources(ROOT / "examples", clone / "examples")
-    shutil.copy(ROOT / "pyproject.toml", clone)
-    [steps] = (code for _, code in blocks(README, ("sh",)) if code[-1].startswith("weaviate-codegen"))
-    actions = {"mkdir": os.mkdir, "cp": shutil.copy, "cd": monkeypatch.chdir}
+    """Start in an empty folder, and take the README's steps up to its command for types."""
+    [(_, schema)] = blocks(README, ("json",))
+    [[command]] = (code for _, code in blocks(README, ("sh",)) if code[-1].startswith("weaviate-codegen"))
 
-    monkeypatch.chdir(clone)
-    for command, *arguments in map(str.split, steps[:-1]):
-        actions[command](*arguments)
-    monkeypatch.syspath_prepend(Path.cwd())
+    monkeypatch.chdir(tmp_path)
+    Path("library.schema.json").write_text("\n".join(schema))
+    monkeypatch.syspath_prepend(tmp_path)
     monkeypatch.delitem(sys.modules, "library", raising=False)
-    assert codegen(steps[-1].split()[1:]) == 0
+    assert codegen(command.split()[1:]) == 0
 
 
 def test_the_line_that_switches_is_the_one_that_the_tests_of_the_installation_run():
@@ -63,6 +58,16 @@ def test_pytest_runs_in_the_folder_of_the_new_project_without_our_plugins(librar
 
     assert "1 passed" in done.stdout, done.stdout + done.stderr
     assert done.returncode == 0
+
+
+@pytest.mark.tools
+def test_the_check_of_a_release_runs_both_examples_in_an_empty_folder(tmp_path):
+    [(_, version_3)] = blocks(README)
+
+    done = run_python(ROOT / "scripts" / "run_readme.py", cwd=tmp_path)
+
+    assert done.returncode == 0, done.stderr
+    assert done.stdout.splitlines() == [*shown_output(TYPED), *shown_output(version_3)]
 
 
 def test_the_navigation_of_the_site_begins_with_the_pages_to_start_with():

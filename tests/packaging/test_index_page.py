@@ -48,9 +48,10 @@ def test_each_link_is_absolute_and_leads_to_a_file_of_the_release(tmp_path, argu
     description = metadata.get_payload()
     paths = re.findall(rf"\]\({ADDRESS}/\w+/{TAG}/([^)#]*)", description)
     assert re.findall(r"\]\((?!https://).*?\)", description) == []
-    assert "docs/installation.md" in paths
+    assert "docs/switching/step-by-step-to-v4.md" in paths
     assert [path for path in paths if not (ROOT / path).exists()] == []
     assert f"Source, {ADDRESS}" in metadata.get_all("Project-URL")
+    assert f"Documentation, {ADDRESS}/tree/{TAG}/docs" in metadata.get_all("Project-URL")
     assert metadata["Description-Content-Type"] == "text/markdown"
 
 
@@ -64,15 +65,26 @@ def test_pictures_folders_and_sections_have_their_own_addresses(tmp_path):
     assert 'Without a clone, run `pip install "weaviate-typed' in description
 
 
-def test_a_published_package_is_installed_by_name_on_its_page_and_in_its_manual(tmp_path):
-    description = build(tmp_path, ADDRESS, BUILDS["beside"], on_index=True).get_payload()
+@pytest.mark.parametrize(("kind", "package"), [("wheel", "weaviate"), ("beside", "weaviate_typed")])
+def test_a_published_package_is_installed_by_name_and_links_to_its_site(tmp_path, kind, package):
+    repository = "https://github.com/Team/weaviate-typed"
 
-    [wheel] = tmp_path.glob("dist/*.whl")
-    with zipfile.ZipFile(wheel) as archive:
-        pages = [archive.read(f"weaviate_typed/docs/{name}.md").decode() for name in ("installation", "tutorial")]
-    for text in description, *pages:
-        assert 'pip install "weaviate-typed"' in text
-        assert 'pip install "weaviate-typed-beside"' in text
+    metadata = build(tmp_path, repository, BUILDS[kind], on_index=True)
+
+    with zipfile.ZipFile(next(tmp_path.glob("dist/*.whl"))) as archive:
+        installation = archive.read(f"{package}/docs/installation.md").decode()
+        tutorial = archive.read(f"{package}/docs/tutorial.md").decode()
+    assert "pip install weaviate-typed\n" in metadata.get_payload()
+    assert "`pip install weaviate-typed-beside`" in metadata.get_payload()
+    assert f'pip install "{metadata["Name"]}[model,plot]"' in installation
+    assert f"pip install {metadata['Name']} mypy pytest" in tutorial
+    assert metadata.get_all("Project-URL") == [
+        "Documentation, https://team.github.io/weaviate-typed/",
+        f"Source, {repository}",
+        f"Issues, {repository}/issues",
+        f"Changelog, {repository}/blob/{TAG}/CHANGELOG.md",
+        f"Upgrading, {repository}/blob/{TAG}/UPGRADING.md",
+    ]
 
 
 def test_the_upgrade_notes_are_linked_and_in_the_source_archive_but_not_in_the_wheel(tmp_path):

@@ -15,11 +15,12 @@ from uv import find_uv_bin
 
 from tests.docs import projects
 from tests.support.links import leads_somewhere, links_of, pages_named_in
+from tests.support.pages import blocks
 from tests.support.paths import ROOT, copy_sources
 
 pytestmark = pytest.mark.tools
 
-SOURCE_FOLDERS = ("beside", "codegen", "docs", "generated", "scripts", "weaviate")
+SOURCE_FOLDERS = ("beside", "codegen", "docs", "examples", "generated", "scripts", "weaviate")
 PINS = ROOT / "scripts" / "requirements"
 
 
@@ -89,8 +90,20 @@ def test_the_commands_of_the_installed_tutorial_print_what_it_shows(installation
     tutorial = installation.manual / "tutorial.md"
     path = os.pathsep.join([str(installation.folder / "bin"), os.defpath])
 
-    assert "CLONE" not in tutorial.read_text("utf-8")
+    assert "EXAMPLES" not in tutorial.read_text("utf-8")
     projects.follow(tutorial, tmp_path, PATH=path, PYTHONPATH="", PYTHONDONTWRITEBYTECODE="")
+
+
+def test_the_examples_are_unpacked_and_run_as_the_installed_manual_says(installation, tmp_path):
+    [commands] = (code for _, code in blocks(installation.manual / "installation.md", ("sh",)) if "MANUAL" in code[0])
+
+    for program, *words in map(str.split, commands):
+        arguments = [word.replace("MANUAL", str(installation.manual)) for word in words]
+        printed = run(installation.folder / "bin" / program, *arguments, cwd=tmp_path)
+
+    assert "rows stored, 0 failed" in printed
+    examples = run("git", "ls-files", "examples", cwd=ROOT).splitlines()
+    assert [name for name in examples if not (tmp_path / name).is_file()] == []
 
 
 def test_each_link_leads_to_an_installed_file_and_its_section(installation):
