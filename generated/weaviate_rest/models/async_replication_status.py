@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from typing import Self
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class AsyncReplicationStatus(Model):
     objects_propagated: int | Unset = UNSET
     start_diff_time_unix_millis: int | Unset = UNSET

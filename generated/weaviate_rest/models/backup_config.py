@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .backup_config_compression_level import BackupConfigCompressionLevel
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class BackupConfig(Model):
     bucket: str | Unset = UNSET
     cpu_percentage: int | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .backup_create_response_status import BackupCreateResponseStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class BackupCreateResponse(Model):
     backend: str | Unset = UNSET
     bucket: str | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .backup_create_status_response_status import BackupCreateStatusResponseStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class BackupCreateStatusResponse(Model):
     backend: str | Unset = UNSET
     completed_at: str | Unset = UNSET

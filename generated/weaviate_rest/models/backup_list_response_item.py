@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .backup_list_response_item_status import BackupListResponseItemStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class BackupListResponseItem(Model):
     classes: list[str] | Unset = UNSET
     completed_at: str | Unset = UNSET

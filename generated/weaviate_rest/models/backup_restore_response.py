@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .backup_restore_response_status import BackupRestoreResponseStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class BackupRestoreResponse(Model):
     backend: str | Unset = UNSET
     classes: list[str] | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .backup_restore_status_response_status import BackupRestoreStatusResponseStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class BackupRestoreStatusResponse(Model):
     backend: str | Unset = UNSET
     error: str | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .batch_delete_response_results_objects_item_status import BatchDeleteResponseResultsObjectsItemStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class BatchDeleteResponseResultsObjectsItem(Model):
     errors: ErrorResponse | Unset = UNSET
     id: str | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .batch_objects_create_body_fields_item import BatchObjectsCreateBodyFieldsItem
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class BatchObjectsCreateBody(Model):
     fields: list[BatchObjectsCreateBodyFieldsItem] | Unset = UNSET
     objects: list[Object] | Unset = UNSET

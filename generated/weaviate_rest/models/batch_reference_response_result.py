@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .batch_reference_response_result_status import BatchReferenceResponseResultStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class BatchReferenceResponseResult(Model):
     errors: ErrorResponse | Unset = UNSET
     status: BatchReferenceResponseResultStatus | Unset = UNSET

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from typing import Self
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class C11YWordsResponseConcatenatedWord(Model):
     concatenated_nearest_neighbors: list[C11YNearestNeighborsItem] | Unset = UNSET
     concatenated_vector: list[float] | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .classification_status import ClassificationStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class Classification(Model):
     based_on_properties: list[str] | Unset = UNSET
     class_: str | Unset = UNSET

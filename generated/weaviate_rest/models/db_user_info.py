@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .db_user_info_db_user_type import DBUserInfoDbUserType
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class DBUserInfo(Model):
     active: bool
     api_key_first_letters: str | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .export_create_request_file_format import ExportCreateRequestFileFormat
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class ExportCreateRequest(Model):
     exclude: list[str] | Unset = UNSET
     file_format: ExportCreateRequestFileFormat

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .export_create_response_status import ExportCreateResponseStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class ExportCreateResponse(Model):
     backend: str | Unset = UNSET
     classes: list[str] | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .export_status_response_status import ExportStatusResponseStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class ExportStatusResponse(Model):
     backend: str | Unset = UNSET
     classes: list[str] | Unset = UNSET

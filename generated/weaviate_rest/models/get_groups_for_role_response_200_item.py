@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .group_type import GroupType
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class GetGroupsForRoleResponse200Item(Model):
     group_id: str | Unset = UNSET
     group_type: GroupType

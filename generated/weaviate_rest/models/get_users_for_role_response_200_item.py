@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .user_type_output import UserTypeOutput
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class GetUsersForRoleResponse200Item(Model):
     user_id: str | Unset = UNSET
     user_type: UserTypeOutput

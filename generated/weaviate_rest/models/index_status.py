@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from .index_status_type import IndexStatusType
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class IndexStatus(Model):
     algorithm: IndexStatusAlgorithm | Unset = UNSET
     progress: float | Unset = UNSET

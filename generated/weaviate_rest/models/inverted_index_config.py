@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from typing import Self
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class InvertedIndexConfig(Model):
     bm25: BM25Config | Unset = UNSET
     cleanup_interval_seconds: int | Unset = UNSET

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from typing import Self
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class MultiTenancyConfig(Model):
     auto_tenant_activation: bool | Unset = UNSET
     auto_tenant_creation: bool | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .namespace_state import NamespaceState
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class Namespace(Model):
     home_node: str | Unset = UNSET
     name: str | Unset = UNSET

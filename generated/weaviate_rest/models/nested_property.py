@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .nested_property_tokenization import NestedPropertyTokenization
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class NestedProperty(Model):
     data_type: list[str] | Unset = UNSET
     description: str | Unset = UNSET

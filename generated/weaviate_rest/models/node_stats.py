@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from typing import Self
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class NodeStats(Model):
     object_count: int | Unset = UNSET
     shard_count: int | Unset = UNSET

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from .node_status_status import NodeStatusStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class NodeStatus(Model):
     batch_stats: BatchStats | Unset = UNSET
     git_hash: str | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .objects_get_response_result_status import ObjectsGetResponseResultStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class ObjectsGetResponseResult(Model):
     errors: ErrorResponse | Unset = UNSET
     status: ObjectsGetResponseResultStatus | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .permission_action import PermissionAction
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class Permission(Model):
     action: PermissionAction
     aliases: PermissionAliases | Unset = UNSET

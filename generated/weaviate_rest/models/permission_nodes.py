@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .permission_nodes_verbosity import PermissionNodesVerbosity
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class PermissionNodes(Model):
     collection: str | Unset = UNSET
     verbosity: PermissionNodesVerbosity | Unset = UNSET

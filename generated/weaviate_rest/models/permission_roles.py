@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .permission_roles_scope import PermissionRolesScope
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class PermissionRoles(Model):
     role: str | Unset = UNSET
     scope: PermissionRolesScope | Unset = UNSET

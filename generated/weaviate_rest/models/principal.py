@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .user_type_input import UserTypeInput
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class Principal(Model):
     groups: list[str] | Unset = UNSET
     is_global_operator: bool | Unset = UNSET

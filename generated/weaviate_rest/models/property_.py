@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .property_tokenization import PropertyTokenization
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class Property(Model):
     bucket_generation: int | Unset = UNSET
     data_type: list[str] | Unset = UNSET

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from typing import Self
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class ReplicationAsyncConfig(Model):
     diff_batch_size: int | Unset = UNSET
     diff_per_node_timeout: int | Unset = UNSET

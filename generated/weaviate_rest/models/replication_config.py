@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .replication_config_deletion_strategy import ReplicationConfigDeletionStrategy
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class ReplicationConfig(Model):
     async_config: ReplicationAsyncConfig | Unset = UNSET
     async_enabled: bool | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .replication_replicate_details_replica_response_type import ReplicationReplicateDetailsReplicaResponseType
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class ReplicationReplicateDetailsReplicaResponse(Model):
     collection: str
     id: str

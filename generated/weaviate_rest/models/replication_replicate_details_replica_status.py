@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .replication_replicate_details_replica_status_state import ReplicationReplicateDetailsReplicaStatusState
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class ReplicationReplicateDetailsReplicaStatus(Model):
     errors: list[ReplicationReplicateDetailsReplicaStatusError] | Unset = UNSET
     state: ReplicationReplicateDetailsReplicaStatusState | Unset = UNSET

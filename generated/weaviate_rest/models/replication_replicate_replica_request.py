@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .replication_replicate_replica_request_type import ReplicationReplicateReplicaRequestType
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class ReplicationReplicateReplicaRequest(Model):
     collection: str
     shard: str

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from typing import Self
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class ReplicationShardingStateResponse(Model):
     sharding_state: ReplicationShardingState | Unset = UNSET
     additional_properties: dict[str, Any] = _field(factory=dict)

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from .restore_config_users_options import RestoreConfigUsersOptions
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class RestoreConfig(Model):
     bucket: str | Unset = UNSET
     cpu_percentage: int | Unset = UNSET

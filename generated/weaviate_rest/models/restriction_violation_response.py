@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from .restriction_violation_response_restriction import RestrictionViolationResponseRestriction
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class RestrictionViolationResponse(Model):
     allowed: list[str] | Unset = UNSET
     error: list[RestrictionViolationResponseErrorItem] | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .group_type import GroupType
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class RevokeRoleFromGroupBody(Model):
     group_type: GroupType | Unset = UNSET
     roles: list[str] | Unset = UNSET

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from .search_common_return_metadata_item import SearchCommonReturnMetadataItem
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class SearchCommon(Model):
     auto_limit: int | Unset = UNSET
     consistency_level: SearchCommonConsistencyLevel | Unset = UNSET

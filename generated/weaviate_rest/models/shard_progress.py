@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .shard_progress_status import ShardProgressStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class ShardProgress(Model):
     error: str | Unset = UNSET
     objects_exported: int | Unset = UNSET

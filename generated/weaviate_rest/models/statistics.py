@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .statistics_status import StatisticsStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class Statistics(Model):
     bootstrapped: bool | Unset = UNSET
     candidates: Any = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .tenant_activity_status import TenantActivityStatus
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class Tenant(Model):
     activity_status: TenantActivityStatus | Unset = UNSET
     name: str | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .tokenize_request_tokenization import TokenizeRequestTokenization
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class TokenizeRequest(Model):
     analyzer_config: TextAnalyzerConfig | Unset = UNSET
     stopword_presets: TokenizeRequestStopwordPresets | Unset = UNSET

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from .usage_limit_exceeded_response_limit import UsageLimitExceededResponseLimit
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class UsageLimitExceededResponse(Model):
     error_code: UsageLimitExceededResponseErrorCode | Unset = UNSET
     limit: UsageLimitExceededResponseLimit | Unset = UNSET

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .where_filter_operator import WhereFilterOperator
 
 
-@define(kw_only=True, eq=False, repr=False)
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class WhereFilter(Model):
     operands: list[WhereFilter] | Unset = UNSET
     operator: WhereFilterOperator | Unset = UNSET
