@@ -33,11 +33,12 @@ for number in itertools.count():
 
 def record(folder: Path, checkout: Path) -> None:
     """Write everything that later versions must be able to read and run."""
-    from public_names import public_names
+    from public_names import public_names, rest_names
 
     subprocess.run([sys.executable, HERE / "imports" / "import_inputs.py"], check=True)
     folder.mkdir(parents=True, exist_ok=True)
     folder.joinpath("public.txt").write_text("\n".join(public_names()) + "\n")
+    folder.joinpath("rest.txt").write_text("\n".join(rest_names()) + "\n")
     codegen("classes", "--client", "--schema", HERE / "library.schema.json", "--out", folder / "library.py")
     subprocess.run([sys.executable, HERE / "stored_pickles.py", folder], check=True)
     record_pages(folder, checkout)

@@ -23,6 +23,9 @@ with the reason, and the step for users to UPGRADING.md. CONTRIBUTING.md has the
 MIGRATE = f"""\
 Read the old format too, or migrate it when the file is opened. Only a corrected wrong result may differ: add it to
 {DECIDED.name} with the reason."""
+RETAIN = """\
+If a new snapshot has removed it, add it to RETAINED in codegen/weaviate_codegen/repository.py, and run scripts/codegen.
+docs/development/changes.md has examples."""
 
 
 @dataclass(frozen=True)
@@ -37,7 +40,7 @@ class Release:
 
     def check(self, kind: str, found: dict[str, str]) -> None:
         """Fail unless `found`, what broke and how, is exactly what was decided for this kind of thing."""
-        promise, advice = (FILES, MIGRATE) if kind == "stored" else (PROGRAMS, REPAIR)
+        promise, advice = {"stored": (FILES, MIGRATE), "rest": (PROGRAMS, RETAIN)}.get(kind, (PROGRAMS, REPAIR))
         decided = tomllib.loads(DECIDED.read_text("utf-8")).get(self.version, {}).get(kind, {})
         broken = "".join(f"  {name}\n      {found[name]}\n" for name in found if name not in decided)
         assert not broken, f"{promise}\nThis worked in {self.version} and does not any more:\n{broken}{advice}"
@@ -68,7 +71,7 @@ def distinct(paths: Iterable[Path], files_of: Callable[[Path], Iterable[Path]] =
 
 
 def lost_names(old: Iterable[str], new: Iterable[str]) -> dict[str, str]:
-    """Return the old lines of `public.txt` that no longer hold, with the new line."""
+    """Return the old lines of `public.txt` or `rest.txt` that no longer hold, with the new line."""
     now = {_split(line)[0]: line for line in new}
     lines = ((line, now.get(_split(line)[0])) for line in old)
     return {line: f"now: {found or 'gone'}" for line, found in lines if found is None or not _accepts(found, line)}

@@ -16,6 +16,7 @@ from weaviate_codegen.cli import main as codegen
 import weaviate
 from tests.docs import cheat_sheet, projects
 from tests.releases import stored_library
+from tests.releases.public_names import rest_names
 from tests.releases.releases import HERE, RELEASES, Release, changes, contents, distinct, lost_names
 from tests.support.pages import blocks, serve_with_stand_ins, shown_output, uses_library
 from tests.support.tools import environment, run_python
@@ -55,6 +56,13 @@ def test_every_name_is_still_there_and_takes_the_same_arguments(release, names_t
     lost = lost_names(release.folder.joinpath("public.txt").read_text().splitlines(), names_today)
 
     release.check("names", lost)
+
+
+@pytest.mark.parametrize("record", sorted(HERE.glob("*/rest.txt")), ids=lambda record: record.parent.name)
+def test_every_rest_operation_model_and_field_is_still_there(record):
+    lost = lost_names(record.read_text().splitlines(), rest_names())
+
+    Release(record.parent).check("rest", lost)
 
 
 @pytest.mark.tools
