@@ -31,7 +31,7 @@ SIGNATURES = {
     "weaviate.config.Config": {"": "grpc_port_experimental=None, connection_config=..."},
     "weaviate.config.ConnectionConfig": {"": "session_pool_connections=20, session_pool_maxsize=20"},
     "weaviate.embedded.EmbeddedOptions": {
-        "": "persistence_data_path=..., binary_path=..., version='1.39.0', port=8079, hostname='127.0.0.1', "
+        "": "persistence_data_path=..., binary_path=..., version=..., port=8079, hostname='127.0.0.1', "
         "additional_env_vars=None, grpc_port=50060",
     },
     "weaviate.schema.crud_schema.Schema": {

@@ -12,7 +12,6 @@ import re
 from dataclasses import asdict, dataclass
 from typing import TYPE_CHECKING, Any
 
-from weaviate.embedded.options import DEFAULT_VERSION
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
@@ -25,6 +24,9 @@ _VERSION_BEFORE_RAFT = "1.23.0"
 
 It was the default in the first release of this package, which did not write that file. Weaviate 1.23 has no Raft.
 """
+
+_VERSION_WITH_RAFT = "1.39.0"
+"""The version assumed for other data without that file. A newer default version must not upgrade such data."""
 
 _NODE = re.compile(rb"Embedded_at_\d+")
 
@@ -42,7 +44,7 @@ class Writer:
         if (note := _read_note(folder)) is not None:
             return note
         if (folder / "raft").is_dir():
-            return cls(str(DEFAULT_VERSION), _find_node(folder))
+            return cls(_VERSION_WITH_RAFT, _find_node(folder))
         if (folder / "schema.db").is_file():
             return cls(_VERSION_BEFORE_RAFT, _find_node(folder))
         return None

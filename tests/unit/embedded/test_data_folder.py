@@ -13,7 +13,8 @@ from weaviate.embedded import EmbeddedOptions
 from weaviate.exceptions import WeaviateStartUpError
 
 FAKE = Path(__file__).with_name("fake_server.py")
-VERSIONS = ["1.23.0", "1.30.0", "1.39.0", "https://example.com/weaviate.zip"]
+DEFAULT = str(EmbeddedOptions().version)
+VERSIONS = ["1.23.0", "1.30.0", "1.39.0", DEFAULT, "https://example.com/weaviate.zip"]
 pytestmark = [pytest.mark.tools, runs_embedded_server]
 
 
@@ -46,7 +47,7 @@ def run(tmp_path, folder, monkeypatch):
 
 
 def test_a_new_folder_gets_the_default_version(run):
-    assert run() == ("1.39.0", "Embedded_at_0")
+    assert run() == (DEFAULT, "Embedded_at_0")
 
 
 def test_data_goes_on_with_its_version_until_another_is_asked_for(run):
@@ -58,7 +59,7 @@ def test_data_goes_on_with_its_version_until_another_is_asked_for(run):
 def test_the_default_version_can_be_asked_for(run):
     run(version="1.30.0")
 
-    assert run(version="1.39.0")[0] == "1.39.0"
+    assert run(version=DEFAULT)[0] == DEFAULT
 
 
 def test_a_binary_from_a_url_is_used_again(run, folder):

@@ -9,9 +9,9 @@ import sys
 import pytest
 
 import weaviate
-from tests.support.local_mode import VERSION
+from tests.support.paths import ROOT
 from tests.support.stand_ins import runs_embedded_server
-from weaviate.embedded.options import EmbeddedOptions, release_tag
+from weaviate.embedded.options import DEFAULT_VERSION, EmbeddedOptions, release_tag
 from weaviate.exceptions import WeaviateEmbeddedInvalidVersion
 
 
@@ -27,13 +27,18 @@ def test_the_defaults():
     assert options_in({"HOME": "/home/ada"}) == {
         "persistence_data_path": "/home/ada/.local/share/weaviate",
         "binary_path": "/home/ada/.cache/weaviate-embedded",
-        "version": f"{VERSION}.0",
+        "version": DEFAULT_VERSION,
         "port": 8079,
         "hostname": "127.0.0.1",
         "additional_env_vars": None,
         "grpc_port": 50060,
         "private": False,
     }
+
+
+def test_the_manual_and_the_docstring_name_the_default_version():
+    assert f"gets Weaviate {DEFAULT_VERSION}" in (ROOT / "docs" / "operations" / "embedded.md").read_text("utf-8")
+    assert f"a new one by {DEFAULT_VERSION}" in EmbeddedOptions.__doc__
 
 
 def test_xdg_variables_set_the_folders():
