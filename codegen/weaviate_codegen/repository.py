@@ -21,6 +21,7 @@ from weaviate_codegen.graphql.schema_module import schema_module
 from weaviate_codegen.output import Files, compare, read_tree, replace_file, replace_folder
 from weaviate_codegen.rest import openapi
 from weaviate_codegen.rest.generate import TOOLS, generate
+from weaviate_codegen.source import read_json
 from weaviate_codegen.stubs import package as stubs
 
 if TYPE_CHECKING:
@@ -28,6 +29,13 @@ if TYPE_CHECKING:
 
 ROOT = Path(__file__).resolve().parents[2]
 _LOCK = "lock.json"
+
+RETAINED: dict[tuple[str, ...], str] = {}
+"""The operations, models and fields that stay in `weaviate_rest`, although the newest server has removed them.
+
+An entry has the keys that lead to the part in an OpenAPI snapshot, and the version of the last snapshot that has it.
+docs/development/changes.md has examples.
+"""
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -39,6 +47,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
         differences = run(ROOT, check=args.check)
     except CodegenError as error:
         sys.stderr.write(f"scripts/codegen: {error}\n")
+        sys.stderr.writelines(f"{note}\n" for note in getattr(error, "__notes__", ()))
         return 1
     sys.stdout.writelines(f"{line}\n" for line in differences)
     return 1 if differences else 0
@@ -47,15 +56,14 @@ def main(arguments: Sequence[str] | None = None) -> int:
 def run(root: Path, *, check: bool) -> list[str]:
     """Update the packages and the lock file of the repository at `root`, or list what differs."""
     snapshots = root / "codegen" / "snapshots"
-    documents = all_documents(snapshots)
-    packages = {
-        "weaviate_rest": _rest(snapshots),
-        "weaviate_graphql": package.generate(documents) | {"schema.py": schema_module(documents)},
-        "weaviate_messages": messages.generate(
-            [messages.read(path) for path in sorted(snapshots.glob("messages-*.json"))]
-        ),
-    }
-    lock = dump_lock(snapshots, packages)
+    try:
+        packages = _packages(snapshots)
+        lock = dump_lock(snapshots, packages)
+    except Exception as error:
+        # Damage deep inside a snapshot may show only after several snapshots are merged.
+        if changed := _changed_snapshots(snapshots):
+            error.add_note(f"These snapshots are new or changed, and may be damaged: {', '.join(changed)}")
+        raise
     folders = {f"generated/{name}": files for name, files in packages.items()}
     folders["weaviate/aio"] = aio.generate(root / "weaviate")
     folders["weaviate/classes/_typing/generated"] = stubs.generate(root / "weaviate", folders["weaviate/aio"])
@@ -75,33 +83,65 @@ def run(root: Path, *, check: bool) -> list[str]:
 
 def dump_lock(snapshots: Path, packages: dict[str, Files]) -> bytes:
     """Return the lock file for these snapshots and packages."""
-    sources = {name: content for name, content in read_tree(snapshots).items() if name != _LOCK}
     lock: dict[str, Any] = {
         "results": {f"generated/{name}": {"sha256": _tree_digest(files)} for name, files in packages.items()},
         "sources": {
-            name: {"sha256": hashlib.sha256(content).hexdigest()} | _server(content)
-            for name, content in sources.items()
+            name: {"sha256": digest} | _server(snapshots / name) for name, digest in _digests(snapshots).items()
         },
         "tools": TOOLS,
     }
     return (json.dumps(lock, indent=1, sort_keys=True) + "\n").encode()
 
 
-def _rest(snapshots: Path) -> Files:
-    """Generate the REST package from the newest OpenAPI document."""
-    kept = list(snapshots.glob("openapi-*.json"))
-    if not kept:
+def rest_document(snapshots: Path) -> dict[str, Any]:
+    """Return the source of the REST package: the newest OpenAPI document, with the parts in `RETAINED`."""
+    documents = [openapi.load(str(path)) for path in sorted(snapshots.glob("openapi-*.json"), key=_version)]
+    if not documents:
         raise CodegenError("there is no openapi-*.json", snapshots)
-    return generate(openapi.load(str(max(kept, key=_version))))
+    for keys, version in RETAINED.items():
+        _copy_part(keys, snapshots / f"openapi-{version}.json", documents[-1])
+    return openapi.canonical(documents[-1])  # checks the references of the copied parts
+
+
+def _copy_part(keys: Sequence[str], snapshot: Path, target: dict[str, Any]) -> None:
+    part = openapi.load(str(snapshot))
+    for key in keys:
+        if key not in part:
+            raise CodegenError(f"RETAINED names {keys}, but the snapshot has no key {key!r} there", snapshot)
+        part = part[key]
+    for key in keys[:-1]:
+        target = target.setdefault(key, {})
+    target[keys[-1]] = part
+
+
+def _packages(snapshots: Path) -> dict[str, Files]:
+    rest = rest_document(snapshots)
+    documents = all_documents(snapshots)
+    descriptions = [messages.read(path) for path in sorted(snapshots.glob("messages-*.json"))]
+    return {
+        "weaviate_rest": generate(rest),
+        "weaviate_graphql": package.generate(documents) | {"schema.py": schema_module(documents)},
+        "weaviate_messages": messages.generate(descriptions),
+    }
+
+
+def _digests(snapshots: Path) -> dict[str, str]:
+    files = read_tree(snapshots)
+    return {name: hashlib.sha256(content).hexdigest() for name, content in files.items() if name != _LOCK}
+
+
+def _changed_snapshots(snapshots: Path) -> list[str]:
+    lock = read_tree(snapshots).get(_LOCK, b"")  # not parsed, because it may be damaged too
+    return [name for name, digest in _digests(snapshots).items() if digest.encode() not in lock]
 
 
 def _version(path: Path) -> tuple[int, ...]:
     return tuple(int(part) for part in path.stem.removeprefix("openapi-").split("."))
 
 
-def _server(content: bytes) -> dict[str, str]:
+def _server(snapshot: Path) -> dict[str, str]:
     """Return the server version of a snapshot: OpenAPI documents have it in `info`, the others at the top."""
-    document = json.loads(content)
+    document = read_json(snapshot)
     version = document.get("info", {}).get("version") or document.get("weaviate")
     return {"server": version} if version else {}
 

@@ -7,7 +7,7 @@ from weaviate_codegen import cli
 from weaviate_codegen.diff import Change, diff
 from weaviate_codegen.rest.openapi import canonical
 
-from tests.codegen.rest.support import SNAPSHOTS, operation, snapshot, swagger
+from tests.codegen.rest.support import SNAPSHOTS, VERSIONS, operation, snapshot, swagger
 
 THING = {"$ref": "#/definitions/Thing"}
 STRING = {"type": "string"}
@@ -282,7 +282,7 @@ def test_a_canonical_document_is_compared_with_a_servers_own(tmp_path, capsys):
     assert "Nothing changed." in capsys.readouterr().out
 
 
-@pytest.mark.parametrize("version", ["1.24", "1.30", "1.39"])
+@pytest.mark.parametrize("version", VERSIONS)
 def test_a_version_does_not_differ_from_itself(version):
     assert diff(snapshot(version), snapshot(version)) == []
 

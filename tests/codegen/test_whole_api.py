@@ -14,7 +14,7 @@ import weaviate_rest
 from weaviate_codegen.cli import main
 
 import weaviate
-from tests.support.newer_server import INSTALLED, newer_server, protoc, write_proto
+from tests.support.newer_server import INSTALLED, SNAPSHOT, newer_server, protoc, write_proto
 from weaviate.exceptions import QueryTypeError, QueryValueError
 
 TITLE = {"path": ["title"], "operator": "Equal", "valueText": "Tides"}
@@ -106,7 +106,7 @@ def test_it_says_what_is_new(api):
         'the value "NotLike" of where.operator',
         'the metadata with_additional("chance")',
         'the generative provider "acme"',
-        "the operation client.rest.search.bm25(), for GET /search/bm25",
+        "the operation client.rest.search.acme25(), for GET /search/acme25",
         "Meta.motto: property added: string",
     } <= set(map(str.strip, api.report.splitlines()))
 
@@ -125,7 +125,7 @@ def test_without_definitions_it_says_which_it_took_and_a_check_finds_the_differe
 
     assert (status, "messages/numbers.py" in printed, "/rest/" in printed) == (1, True, False)
     notes = capsys.readouterr().err
-    assert "the installed definitions of Weaviate 1.39.0" in notes
+    assert f"the installed definitions of Weaviate {SNAPSHOT['weaviate']}" in notes
     assert "weaviate/tree/v1.99.2" in notes
     assert "pip download" in notes
 
@@ -153,7 +153,7 @@ def test_what_has_no_definitions_writes_nothing(newer, tmp_path, capsys, name):
 @pytest.mark.stress
 def test_a_check_accepts_the_names_that_earlier_versions_gave_to_operations(newer, api, tmp_path):
     facade = shutil.copytree(Path(api.__file__).parent, tmp_path / "old") / "rest" / "facade" / "search.py"
-    facade.write_text(facade.read_text().replace("bm25", "bm_25"))
+    facade.write_text(facade.read_text().replace("acme25", "acme_25"))
 
     assert run(newer.url, tmp_path / "old", "--proto", newer.proto, "--check") == (0, "")
 
@@ -165,17 +165,17 @@ def test_a_new_operation_and_a_new_key_work_with_asyncio_too(newer, api, client)
     async def ask():
         async with weaviate.AsyncClient(newer.url, api=api) as awaited:
             await awaited.query.get("Article", ["title"]).with_near_vector(NEAR).do()
-            return await awaited.rest.search.bm25()
+            return await awaited.rest.search.acme25()
 
     result = asyncio.run(ask())
 
-    assert result == client.rest.search.bm25()
+    assert result == client.rest.search.acme25()
     assert (result.version, result.motto) == ("1.99.2", weaviate_rest.UNSET)
     assert newer.messages[0]["nearVector"]["probes"] == 8
 
 
 def test_a_new_operation_has_the_summary_of_the_server(client):
-    assert client.rest.search.bm25.__doc__.startswith("Find '''words/.")
+    assert client.rest.search.acme25.__doc__.startswith("Find '''words/.")
 
 
 @pytest.mark.parametrize(

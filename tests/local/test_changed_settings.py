@@ -10,7 +10,7 @@ import weaviate
 from tests.support.stand_ins import exchange_with
 from weaviate.local import LocalTransport
 
-from .changed_settings import CLASSES, flat, outcomes, recording
+from .changed_settings import CLASSES, RECORDINGS, flat, outcomes
 
 DIFFERENCES = {
     r'filterStrategy: "pathseer"': "later servers have it",
@@ -25,7 +25,9 @@ DIFFERENCES = {
 
 @pytest.fixture(scope="module")
 def recorded():
-    return [json.loads(lzma.decompress(recording(version).read_bytes())) for version in ("1.39", "1.40")]
+    files = sorted(RECORDINGS.glob("changed_settings-*.json.xz"))
+    assert files
+    return [json.loads(lzma.decompress(file.read_bytes())) for file in files]
 
 
 def compared(name, found):

@@ -9,10 +9,12 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+from tests.support import local_mode
+
 if TYPE_CHECKING:
     from tests.support.stand_ins import Exchange
 
-SNAPSHOT = Path(__file__).parents[2] / "codegen" / "snapshots" / "openapi-1.39.json"
+SNAPSHOT = Path(__file__).parents[2] / "codegen" / "snapshots" / f"openapi-{local_mode.VERSION}.json"
 OPERATIONS = [
     (method.upper(), path)
     for path, item in json.loads(SNAPSHOT.read_text("utf-8"))["paths"].items()

@@ -6,8 +6,9 @@ import sysconfig
 
 import pytest
 from weaviate_codegen.cli import main
+from weaviate_codegen.installed import newest_snapshot
 
-from tests.support.newer_server import SNAPSHOTS, newer_server
+from tests.support.newer_server import newer_server
 from tests.support.pages import blocks
 from tests.support.paths import ROOT
 from tests.support.tools import run_python
@@ -24,7 +25,7 @@ from my_api.rest.models import Meta
 
 client, awaited = weaviate.Client("", api=my_api), weaviate.AsyncClient("", api=my_api)
 plain: tuple[weaviate.Client, weaviate.AsyncClient] = client, awaited
-assert_type(client.rest.search.bm25(), Meta)
+assert_type(client.rest.search.acme25(), Meta)
 assert_type(awaited.rest, my_api.AsyncRestApi)
 client.query.get("Article", ["title"]).with_near_vector({"vector": [0.1], "probes": 8}).with_argument("ef", 64)
 weaviate.Client("", api="my_api")  # type: ignore[arg-type]  # pyright: ignore[reportArgumentType]
@@ -38,8 +39,8 @@ from library import TypedClient
 from my_api.rest.models import Meta
 
 client = TypedClient("", api=my_api)
-assert_type(client.rest.search.bm25(), Meta)
-client.rest.search.bm26()  # mistake
+assert_type(client.rest.search.acme25(), Meta)
+client.rest.search.acme26()  # mistake
 """
 
 START = """\
@@ -62,8 +63,8 @@ GAINED_IN_RESULTS = [
     'client.query.aggregate("Article").do()["data"]["Aggregate"]["Article"][0]["price"]["<<devation~deviation>>"]',
 ]
 GAINED_IN_REST = [
-    'client.rest.meta.put(body={"<<moto~motto>>": "a"})',
-    "plain: my_api.RestApi = client.rest; client.rest.search.bm25().<<moto~motto>>",
+    'client.rest.meta.acme(body={"<<moto~motto>>": "a"})',
+    "plain: my_api.RestApi = client.rest; client.rest.search.acme25().<<moto~motto>>",
 ]
 
 
@@ -77,13 +78,13 @@ def test_the_guide_ends_in_a_request_with_new_fields(unpacked_wheel, tmp_path):
         return run_python("-S", *words, cwd=tmp_path, env=environ)
 
     commands = [line.split()[1:] for _, lines in blocks(GUIDE, ("sh",)) for line in lines]
-    commands.append(["graphql", "--messages", SNAPSHOTS / "messages-1.39.0.json", "--out", "my_graphql"])
+    commands.append(["graphql", "--messages", newest_snapshot("messages"), "--out", "my_graphql"])
     with newer_server(tmp_path / "weaviate-source" / "grpc" / "proto") as server:
         server.reply = {"results": [{"metadata": {"chance": 0.25, "chancePresent": True}}]}
         diff, *others = [python("-m", "weaviate_codegen.cli", *command) for command in commands]
         (program,) = [python("-c", "\n".join(code)) for _, code in blocks(GUIDE, ("python no-run",))]
 
-    assert "operation added: `search.bm25`" in diff.stdout
+    assert "operation added: `search.acme25`" in diff.stdout
     assert [done.stderr for done in (*others, program) if done.returncode] == []
     (message,) = server.messages
     assert (message["nearVector"]["probes"], message["ef"]) == (8, 64)
@@ -121,7 +122,7 @@ def test_without_a_stub_type_checkers_accept_the_guide_and_know_new_operations(c
     ((_, example),) = blocks(GUIDE, ("python no-run",))
     (tmp_path / "example.py").write_text("\n".join(example))
     (tmp_path / "program.py").write_text(WITHOUT_STUB)
-    mistake = WITHOUT_STUB.splitlines().index("client.rest.search.bm26()  # mistake") + 1
+    mistake = WITHOUT_STUB.splitlines().index("client.rest.search.acme26()  # mistake") + 1
 
     messages = getattr(checkers, checker)(tmp_path, "example.py", "program.py")
 

@@ -7,14 +7,14 @@ import json
 import subprocess
 import sys
 from contextlib import contextmanager
-from pathlib import Path
 
 from google.protobuf import descriptor_pb2, json_format, message_factory
+from weaviate_codegen.installed import newest_snapshot
 
 from tests.support.web_servers import QuietHandler, WebServer, running
 
-SNAPSHOTS = Path(__file__).parents[2] / "codegen" / "snapshots"
-INSTALLED = json.loads((SNAPSHOTS / "messages-1.39.0.json").read_text())["facts"]
+SNAPSHOT = json.loads(newest_snapshot("messages").read_text())
+INSTALLED = SNAPSHOT["facts"]
 ADDITIONS = {
     "AggregateReplyAggregationsAggregationNumber.deviation": "90 double?",
     "AggregateRequest.exact": "90 bool",
@@ -101,7 +101,7 @@ def protoc(folder, *options):
 
 
 def swagger():
-    """A small document with one operation that Weaviate 1.39 has, and two that it lacks."""
+    """A small document with one operation that Weaviate has, and two that no real server will get."""
 
     def operation(name, summary):
         schema = {"$ref": "#/definitions/Meta"}
@@ -110,8 +110,9 @@ def swagger():
     motto = {"type": "string", "description": 'What the server """says\\'}
     body = {"name": "body", "in": "body", "required": True, "schema": {"$ref": "#/definitions/Meta"}}
     paths = {
-        "/meta": {"get": operation("meta.get", ""), "put": operation("meta.put", "") | {"parameters": [body]}},
-        "/search/bm25": {"get": operation("search.bm25", 'Find """words\\')},
+        "/meta": {"get": operation("meta.get", "")},
+        "/meta/acme": {"put": operation("meta.acme", "") | {"parameters": [body]}},
+        "/search/acme25": {"get": operation("search.acme25", 'Find """words\\')},
     }
     meta = {"type": "object", "properties": {"version": {"type": "string"}, "motto": motto}}
     return {
@@ -142,7 +143,7 @@ class NewerServer(WebServer):
 class _Handler(QuietHandler):
     def do_GET(self):
         meta = {"version": self.server.version, "modules": {"generative-acme": {}, "reranker-cohere": {}}}
-        pages = {"meta": meta, "search/bm25": meta, "swagger.json": swagger(), ".well-known/ready": {}}
+        pages = {"meta": meta, "search/acme25": meta, "swagger.json": swagger(), ".well-known/ready": {}}
         found = (pages | {"schema": {"classes": [ARTICLE]}, "schema/Article": ARTICLE}).get(self.path[4:])
         self.answer_json(404 if found is None else 200, found or {})
 

@@ -8,7 +8,7 @@ import pytest
 from graphql import build_schema, get_introspection_query, introspection_from_schema, validate
 from graphql import parse as parse_query
 from weaviate_codegen import source
-from weaviate_codegen.graphql.document import from_introspection, read
+from weaviate_codegen.graphql.document import from_introspection, read, read_all
 from weaviate_codegen.graphql.introspection import parse
 
 from tests.codegen.graphql.support import DATA, SNAPSHOTS, differences, facts, generate, introspection, shuffled
@@ -193,7 +193,7 @@ def test_an_answer_without_end_is_cut_off(tmp_path, capsys, monkeypatch):
     assert "longer than 1000 bytes" in capsys.readouterr().err
 
 
-VERSIONS = ["1.24", "1.30", "1.39"]
+KEPT = {document.version: document for document in read_all(SNAPSHOTS)}
 
 SCALARS = ["text", "int", "number", "boolean", "date", "uuid", "blob", "geoCoordinates", "phoneNumber"]
 LISTS = ["text[]", "int[]", "number[]", "boolean[]", "date[]", "uuid[]"]
@@ -243,7 +243,7 @@ def create(url, classes):
         exchange(url, "/v1/schema", class_)
 
 
-@pytest.mark.parametrize("version", VERSIONS)
+@pytest.mark.parametrize("version", KEPT)
 def test_a_real_server_gives_the_kept_document_and_the_schema_that_is_built_for_it(server, tmp_path, capsys, version):
     library = json.loads((DATA / "library.schema.json").read_text())
     running = server(version, env={"CLUSTER_HOSTNAME": "without-classes"})  # no other test asks for this one
@@ -256,8 +256,7 @@ def test_a_real_server_gives_the_kept_document_and_the_schema_that_is_built_for_
         arguments = ("--url", running.url, "--out", tmp_path / name, "--document", tmp_path / f"{name}.json")
         assert generate(*arguments) == 0
 
-    kept = read(SNAPSHOTS / f"graphql-{version}.json")
-    assert read(tmp_path / "one.json").facts.items() <= kept.facts.items()
+    assert read(tmp_path / "one.json").facts.items() <= KEPT[version].facts.items()
     assert (tmp_path / "one.json").read_bytes() == (tmp_path / "two.json").read_bytes()
     for path in (tmp_path / "one").iterdir():
         assert path.read_bytes() == (tmp_path / "two" / path.name).read_bytes()

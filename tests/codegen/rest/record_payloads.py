@@ -1,16 +1,7 @@
-"""Records what a real server answers: `python -m tests.codegen.rest.record_payloads URL FILE [--key KEY] [--only PART]`.
+"""Record the responses of a real server in `payloads/`: `python -m tests.codegen.rest.record_payloads 1.39`.
 
-Run it against an empty server of the version to record, then read the difference. `scenario.py` says what is asked; what
-a version does not know is left out, so that one scenario serves all. The committed files come from servers with these
-settings, as far as the version knows them:
-
-    ENABLE_MODULES=backup-filesystem  REPLICA_MOVEMENT_ENABLED=true  EXPORT_ENABLED=true  EXPORT_DEFAULT_PATH=<folder>
-    OBJECTS_TTL_DELETE_SCHEDULE="0 0 * * *"  EXPERIMENTAL_REST_SEARCH_ENABLED=true
-    ENABLE_EXPERIMENTAL_ALTER_SCHEMA_DROP_VECTOR_INDEX_ENDPOINT=true
-    and from 1.30 on one API key, whose user is a root of RBAC, with AUTHENTICATION_DB_USERS_ENABLED=true
-
-1.39-namespaces.json is `--only namespaces` of a 1.39 that also has NAMESPACES_ENABLED=true, DISABLE_GRAPHQL=true and
-REPLICATION_MAXIMUM_FACTOR=1.
+It starts an empty server of that version, from the binary that the tests use. `scenario.py` has the requests. What a
+version does not know is left out, so that one scenario serves all.
 """
 
 from __future__ import annotations
@@ -18,15 +9,38 @@ from __future__ import annotations
 import argparse
 import json
 import re
+import tempfile
 import time
 import urllib.error
 import urllib.request
-from pathlib import Path
 from urllib.parse import quote, urlencode
 
 from weaviate_codegen.rest.openapi import load, operations
 
 from tests.codegen.rest import scenario
+from tests.codegen.rest.support import PAYLOADS, VERSIONS, snapshot
+from tests.support import servers
+
+SETTINGS = {
+    "REPLICA_MOVEMENT_ENABLED": "true",
+    "EXPORT_ENABLED": "true",
+    "OBJECTS_TTL_DELETE_SCHEDULE": "0 0 * * *",
+    "EXPERIMENTAL_REST_SEARCH_ENABLED": "true",
+    "ENABLE_EXPERIMENTAL_ALTER_SCHEMA_DROP_VECTOR_INDEX_ENDPOINT": "true",
+}
+ROOT_KEY = "key-of-the-root"
+WITH_USERS = servers.with_roles({"root-user": ROOT_KEY}) | {"AUTHENTICATION_DB_USERS_ENABLED": "true"}
+WITH_NAMESPACES = {"NAMESPACES_ENABLED": "true", "DISABLE_GRAPHQL": "true", "REPLICATION_MAXIMUM_FACTOR": "1"}
+
+
+def key_for(version):
+    return None if version == "1.24" else ROOT_KEY
+
+
+def settings_for(version, export_folder):
+    """Return the settings that turn on all operations of the scenario."""
+    users = WITH_USERS if key_for(version) else {}
+    return SETTINGS | users | {"EXPORT_DEFAULT_PATH": str(export_folder)}
 
 
 class Server:
@@ -90,21 +104,25 @@ class Server:
         return answer
 
 
+def record(version, file, ask, more_settings):
+    with (
+        tempfile.TemporaryDirectory() as exports,
+        servers.temporary(version, settings_for(version, exports) | more_settings) as running,
+    ):
+        server = Server(running.url, key_for(version))
+        ask(server)
+    text = json.dumps({"version": server.version, "payloads": server.recorded}, indent=1, ensure_ascii=False)
+    file.write_text(text.replace(exports, "/exports") + "\n", encoding="utf-8")
+    print(f"{file}: {len(server.recorded)} answers of {server.version}")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("url")
-    parser.add_argument("file", type=Path)
-    parser.add_argument("--key", help="the API key of a root user")
-    parser.add_argument("--only", metavar="PART", help="one function of scenario.py")
-    args = parser.parse_args()
-    server = Server(args.url, args.key)
-    if args.only:
-        getattr(scenario, args.only)(server)
-    else:
-        scenario.run(server)
-    document = {"version": server.version, "payloads": server.recorded}
-    args.file.write_text(json.dumps(document, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
-    print(f"{args.file}: {len(server.recorded)} answers of {server.version}")
+    parser.add_argument("version", choices=VERSIONS, help="the version of a snapshot")
+    version = parser.parse_args().version
+    record(version, PAYLOADS / f"{version}.json", scenario.run, {})
+    if "/namespaces" in snapshot(version)["paths"]:
+        record(version, PAYLOADS / f"{version}-namespaces.json", scenario.namespaces, WITH_NAMESPACES)
 
 
 if __name__ == "__main__":

@@ -8,7 +8,10 @@ import json
 import sys
 from pathlib import Path
 
+import weaviate_rest
+from weaviate_codegen.installed import version_numbers
 from weaviate_codegen.output import replace_folder
+from weaviate_codegen.repository import rest_document
 from weaviate_codegen.rest.generate import generate
 from weaviate_codegen.rest.names import name_operations
 
@@ -16,7 +19,9 @@ from tests.support.paths import ROOT
 
 SNAPSHOTS = ROOT / "codegen" / "snapshots"
 PAYLOADS = Path(__file__).parent / "payloads"
-VERSIONS = ("1.24", "1.30", "1.39")
+VERSIONS = sorted((path.stem.removeprefix("openapi-") for path in SNAPSHOTS.glob("openapi-*")), key=version_numbers)
+SHIPPED = VERSIONS[-1]
+"""The version of the newest snapshot, which `weaviate_rest` is generated from."""
 
 
 def snapshot(version):
@@ -98,6 +103,12 @@ class Package:
         content = self.operations[identifier]["responses"].get(str(status), {}).get("content")
         name = content["application/json"]["schema"]["$ref"].rpartition("/")[2] if content else "ErrorResponse"
         return getattr(self.models, name).from_dict(body)
+
+
+def packages_by_version(folder):
+    """Return the package of each snapshot. The newest is the committed one, and the others are written to a folder."""
+    older = {each: Package.of(snapshot(each), folder, f"rest_{each.replace('.', '_')}") for each in VERSIONS[:-1]}
+    return older | {SHIPPED: Package(weaviate_rest, rest_document(SNAPSHOTS))}
 
 
 def to_json(value):

@@ -12,15 +12,26 @@ from pathlib import Path
 
 import pytest
 import weaviate_rest
+from weaviate_codegen.repository import rest_document
 from weaviate_codegen.rest.generate import generate
 from weaviate_codegen.rest.openapi import canonical, resolve
 
-from tests.codegen.rest.support import ROOT, VERSIONS, Package, difference, operation, snapshot, swagger
+from tests.codegen.rest.support import (
+    ROOT,
+    SHIPPED,
+    SNAPSHOTS,
+    VERSIONS,
+    Package,
+    difference,
+    operation,
+    snapshot,
+    swagger,
+)
 from tests.support.tools import run_python
 
 GENERATED = ROOT / "generated" / "weaviate_rest"
 MODULES = sorted(GENERATED.rglob("*.py"))
-NEWEST = snapshot(VERSIONS[-1])
+NEWEST = rest_document(SNAPSHOTS)
 NAMES = list(Package(weaviate_rest, NEWEST).names.values())
 
 
@@ -61,12 +72,12 @@ def test_every_operation_has_a_module_and_a_method(rest_packages, version):
     api = package.module.RestApi(Recorder())
     for name in package.names.values():
         assert callable(getattr(getattr(api, name.tag), name.function))
-    assert len(package.names) == {"1.24": 52, "1.30": 77, "1.39": 119}[version]
+    assert len(package.names) == sum(len(methods) for methods in package.document["paths"].values())
 
 
 @pytest.mark.parametrize("name", NAMES, ids=[name.operation_id for name in NAMES])
 def test_an_operation_is_what_the_document_says(rest_packages, name):
-    package = rest_packages["1.39"]
+    package = rest_packages[SHIPPED]
     facts = package.operations[name.operation_id]
     transport = Recorder()
     method = getattr(getattr(package.module.RestApi(transport), name.tag), name.function)
@@ -87,7 +98,7 @@ def test_an_operation_is_what_the_document_says(rest_packages, name):
 
 @pytest.mark.parametrize("name", NAMES, ids=[name.operation_id for name in NAMES])
 def test_optional_parameters_go_where_they_belong(rest_packages, name):
-    package = rest_packages["1.39"]
+    package = rest_packages[SHIPPED]
     build = package.operation(name.operation_id).build
     parameters = inspect.signature(build).parameters
     values = {key: f"value of {key}" for key in parameters}
@@ -285,7 +296,13 @@ def test_names_are_offered():
         _ = models.Nothing
     with pytest.raises(AttributeError, match="has no attribute 'Nothing'"):
         _ = weaviate_rest.Nothing
-    assert weaviate_rest.SPEC_VERSION == "1.39.0"
+    assert snapshot(SHIPPED)["info"]["version"] == weaviate_rest.SPEC_VERSION
+
+
+def test_the_reference_has_a_section_for_each_tag():
+    page = (ROOT / "docs" / "api" / "rest.rst").read_text("utf-8")
+
+    assert set(re.findall(r"autoclass:: weaviate_rest\.facade\.(\w+)", page)) == {name.tag for name in NAMES}
 
 
 def test_a_package_of_another_version_and_name_is_used_alike(rest_packages):

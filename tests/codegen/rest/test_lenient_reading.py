@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.codegen.rest.support import VERSIONS, difference
+from tests.codegen.rest.support import SHIPPED, VERSIONS, difference
 
 UUID = "5B6A08BA-1D46-43AA-89CC-8B070790C6F1"
 LEAF = {"path": ["name"], "operator": "Equal", "valueText": "x", "operands": None}
@@ -146,7 +146,7 @@ def test_it_is_kept_by_recent_versions(rest_packages, model, payload, why):
 
 
 def test_null_is_absence(rest_packages):
-    models = rest_packages["1.39"].models
+    models = rest_packages[SHIPPED].models
 
     read = models.Object.from_dict({"class": "A", "vector": None})
 
@@ -155,7 +155,7 @@ def test_null_is_absence(rest_packages):
 
 
 def test_nested_objects_are_models(rest_packages):
-    models = rest_packages["1.39"].models
+    models = rest_packages[SHIPPED].models
 
     read = models.Schema.from_dict(
         {"classes": [{"class": "A", "properties": [{"name": "p"}], "vectorConfig": {"v": {}}}]}
@@ -168,7 +168,7 @@ def test_nested_objects_are_models(rest_packages):
 def test_vectors_are_not_copied(rest_packages):
     vector = [0.1, 0.2]
 
-    read = rest_packages["1.39"].models.Object.from_dict({"vector": vector})
+    read = rest_packages[SHIPPED].models.Object.from_dict({"vector": vector})
 
     assert read.vector is vector
     assert read.to_dict()["vector"] is vector
@@ -177,13 +177,13 @@ def test_vectors_are_not_copied(rest_packages):
 def test_the_source_is_not_altered(rest_packages):
     source = {"class": "A", "vectors": {"a": [1]}, "unknown": 1}
 
-    rest_packages["1.39"].models.Object.from_dict(source)
+    rest_packages[SHIPPED].models.Object.from_dict(source)
 
     assert source == {"class": "A", "vectors": {"a": [1]}, "unknown": 1}
 
 
 def test_models_within_models_are_written(rest_packages):
-    models = rest_packages["1.39"].models
+    models = rest_packages[SHIPPED].models
     model = models.Class(
         class_="A",
         properties=[models.Property(name="p", data_type=["text"])],

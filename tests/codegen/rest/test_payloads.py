@@ -1,16 +1,14 @@
 """Every answer that a real server was heard to give is read by the generated code, and nothing of it is lost."""
 
 import json
-from pathlib import Path
 
-import attrs
 import pytest
 from weaviate_codegen.rest.openapi import resolve
 
-from tests.codegen.rest.support import VERSIONS, difference, recorded, to_json
+from tests.codegen.rest import uncovered_models
+from tests.codegen.rest.support import SHIPPED, VERSIONS, difference, recorded, to_json
 
-UNCOVERED = json.loads(Path(__file__).with_name("uncovered_models.json").read_text(encoding="utf-8"))
-NEWEST = VERSIONS[-1]
+UNCOVERED = json.loads(uncovered_models.FILE.read_text(encoding="utf-8"))
 
 ANSWERS = [
     pytest.param(version, answer, id=f"{version}-{answer['operation']}-{answer['status']}-{index}")
@@ -27,9 +25,9 @@ def test_the_package_of_the_same_version_reads_it(rest_packages, version, answer
     assert difference(answer["body"], to_json(read)) is None
 
 
-@pytest.mark.parametrize(("version", "answer"), [answer for answer in ANSWERS if answer.values[0] != NEWEST])
+@pytest.mark.parametrize(("version", "answer"), [answer for answer in ANSWERS if answer.values[0] != SHIPPED])
 def test_the_package_of_the_newest_version_reads_it(rest_packages, version, answer):
-    newest = rest_packages[NEWEST]
+    newest = rest_packages[SHIPPED]
     if answer["operation"] not in newest.operations:
         assert answer["operation"] == "schema.cluster.status"
         return
@@ -53,35 +51,20 @@ def test_there_are_enough(version):
     assert sum(1 for answer in recorded(version) if answer["body"] is not None) >= 60
 
 
-def models_in(value):
-    """The names of the models that a value that was read consists of."""
-    if isinstance(value, list):
-        return {name for item in value for name in models_in(item)}
-    if isinstance(value, dict):
-        return {name for item in value.values() for name in models_in(item)}
-    if not attrs.has(type(value)):
-        return set()
-    return {type(value).__name__} | {
-        name for item in attrs.fields(type(value)) for name in models_in(getattr(value, item.name))
-    }
-
-
-def covered(package, version):
-    return {
-        name
-        for answer in recorded(version)
-        if answer["body"] is not None
-        for name in models_in(package.read(answer["operation"], answer["status"], answer["body"]))
-    }
-
-
 @pytest.mark.parametrize("version", VERSIONS)
 def test_models_that_no_payload_covers(rest_packages, version):
-    package = rest_packages[version]
+    missing = uncovered_models.find(rest_packages[version], version)
 
-    missing = package.model_names() - covered(package, version)
+    assert missing == UNCOVERED.get(version), f"run `python -m {uncovered_models.__name__}`, and review its changes"
 
-    assert sorted(missing) == UNCOVERED[version]
+
+def test_the_command_writes_the_lists_and_keeps_the_reasons(rest_packages, tmp_path):
+    file = tmp_path / "uncovered_models.json"
+    file.write_text(json.dumps({"1.24": ["Outdated"], "why": UNCOVERED["why"]}))
+
+    uncovered_models.update(file, rest_packages)
+
+    assert json.loads(file.read_text("utf-8")) == UNCOVERED
 
 
 def models_reached(document, schemas):

@@ -5,21 +5,12 @@ import importlib
 import pytest
 from weaviate_codegen import cli
 from weaviate_codegen.output import read_tree
+from weaviate_codegen.rest.generate import generate
 
 import weaviate
 from tests.codegen.rest import scenario
-from tests.codegen.rest.record_payloads import Server
-from tests.codegen.rest.support import ROOT, SNAPSHOTS, VERSIONS, difference, to_json
-from tests.support.servers import with_roles
-
-SETTINGS = {
-    "REPLICA_MOVEMENT_ENABLED": "true",
-    "EXPORT_ENABLED": "true",
-    "OBJECTS_TTL_DELETE_SCHEDULE": "0 0 * * *",
-    "EXPERIMENTAL_REST_SEARCH_ENABLED": "true",
-    "ENABLE_EXPERIMENTAL_ALTER_SCHEMA_DROP_VECTOR_INDEX_ENDPOINT": "true",
-}
-WITH_USERS = with_roles({"root-user": "key-of-the-root"}) | {"AUTHENTICATION_DB_USERS_ENABLED": "true"}
+from tests.codegen.rest.record_payloads import Server, key_for, settings_for
+from tests.codegen.rest.support import SHIPPED, SNAPSHOTS, VERSIONS, difference, snapshot, to_json
 
 
 @pytest.fixture(autouse=True)
@@ -27,7 +18,7 @@ def no_proxy(monkeypatch):
     monkeypatch.setenv("no_proxy", "127.0.0.1")
 
 
-@pytest.mark.only("1.24", "1.30", "1.39")
+@pytest.mark.only(*VERSIONS)
 def test_what_a_server_serves_is_the_snapshot(weaviate_server, weaviate_url, tmp_path):
     kept = tmp_path / "kept.json"
 
@@ -36,11 +27,11 @@ def test_what_a_server_serves_is_the_snapshot(weaviate_server, weaviate_url, tmp
     assert kept.read_bytes() == (SNAPSHOTS / f"openapi-{weaviate_server.version}.json").read_bytes()
 
 
-@pytest.mark.only("1.39")
-def test_a_server_gives_the_bytes_that_are_committed(weaviate_url, tmp_path):
+@pytest.mark.only(SHIPPED)
+def test_a_server_gives_the_same_package_as_its_snapshot(weaviate_url, tmp_path):
     assert cli.main(["rest", "--url", weaviate_url, "--out", str(tmp_path / "weaviate_rest")]) == 0
 
-    assert read_tree(tmp_path / "weaviate_rest") == read_tree(ROOT / "generated" / "weaviate_rest")
+    assert read_tree(tmp_path / "weaviate_rest") == generate(snapshot(SHIPPED))
 
 
 def test_a_package_made_from_a_server_plugs_into_the_client(weaviate_server, weaviate_url, tmp_path, monkeypatch):
@@ -64,9 +55,7 @@ def test_a_package_made_from_a_server_plugs_into_the_client(weaviate_server, wea
 
 @pytest.mark.parametrize("version", VERSIONS)
 def test_every_answer_to_the_scenario_is_read(server, rest_packages, version, tmp_path):
-    users = {} if version == "1.24" else WITH_USERS
-    running = server(version, env=SETTINGS | users | {"EXPORT_DEFAULT_PATH": str(tmp_path)})
-    recorder = Server(running.url, "key-of-the-root" if users else None)
+    recorder = Server(server(version, env=settings_for(version, tmp_path)).url, key_for(version))
     scenario.run(recorder)
 
     for answer in recorder.recorded:

@@ -1,9 +1,9 @@
 """Class definitions: checked, compared with the newest server's, and split at cross-references."""
 
-import json
 from pathlib import Path
 
 import pytest
+from weaviate_codegen.repository import rest_document
 from weaviate_rest import definitions
 
 from weaviate._core.definitions import checked_class, is_reference, references_of, without_references
@@ -71,7 +71,7 @@ def test_the_order_of_properties_stays():
     assert references_of(whole) == [first, second]
 
 
-NEWEST = sorted((Path(__file__).parents[3] / "codegen" / "snapshots").glob("openapi-*.json"))[-1]
+NEWEST = rest_document(Path(__file__).parents[3] / "codegen" / "snapshots")
 
 
 @pytest.mark.parametrize(
@@ -87,6 +87,6 @@ NEWEST = sorted((Path(__file__).parents[3] / "codegen" / "snapshots").glob("open
     ],
 )
 def test_keys(ours, theirs):
-    described = json.loads(NEWEST.read_text())["components"]["schemas"][theirs]["properties"]
+    described = NEWEST["components"]["schemas"][theirs]["properties"]
 
     assert set(ours.__annotations__) == set(described)
