@@ -5,6 +5,7 @@ from __future__ import annotations
 from math import inf
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.definitions import measured_property
 from weaviate._core.objects import RANGES, date_nanoseconds
 from weaviate._core.uuids import uuid_spellings, uuid_text
 from weaviate.search.fields import EnumName
@@ -43,6 +44,14 @@ def condition(name: str, operator: str, **value: Any) -> JsonObject:
 def combined(operator: str, *operands: JsonObject) -> JsonObject:
     """Return a filter that joins `operands` with the operator And, Or or Not."""
     return {"operator": EnumName(operator), "operands": list(operands)}
+
+
+def negation(where: JsonObject) -> JsonObject:
+    """Return the filter for all other objects. It removes a Not if it can, because older servers lack that operator."""
+    if where["operator"] == "Not":
+        operand: JsonObject = where["operands"][0]
+        return operand
+    return combined("Not", where)
 
 
 def narrowed(where: JsonObject | None, more: JsonObject) -> JsonObject:
@@ -123,6 +132,11 @@ def property_of(clause: Any) -> str | None:
     """Return the only element of the `path` of a condition or sort key. Return None if there is not exactly one."""
     path = listed(clause.get("path")) if is_object(clause) else []
     return path[0] if len(path) == 1 and isinstance(path[0], str) else None
+
+
+def counted_path(clause: JsonObject) -> list[str]:
+    """Return the path of a condition, with "author" in place of "len(author)"."""
+    return [measured_property(step) or step for step in listed(clause["path"])]
 
 
 def is_name(path: str | None) -> bool:
