@@ -14,8 +14,9 @@ from weaviate._core.objects import as_row, vector_fields
 from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.cli.connection_options import UsageError
 from weaviate.cli.run_report import json_line
-from weaviate.files.jobs.bulk_import import BulkImport, import_objects, read_rows, start_rows
+from weaviate.files.jobs.bulk_import import BulkImport, import_objects
 from weaviate.files.jobs.row_queue import refused_row
+from weaviate.files.jobs.source_reading import read_rows, start_rows
 from weaviate.files.values.conversions import shortened
 from weaviate.files.values.type_inference import check_container, check_storable
 from weaviate.types import is_mapping, printable
