@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 from weaviate._compat.legacy_uuids import LegacyUuids
 from weaviate._core.arguments import get_valid_uuid
-from weaviate._core.definitions import data_type_of
+from weaviate._core.definitions import data_type_of, omit
 from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
 from weaviate.files.plan.content_uuids import ContentUuids
 from weaviate.files.plan.import_plan import ASSIGNED
@@ -111,9 +111,15 @@ class RowUuids:
         is_among_uuids = column in plan.columns and is_uuid(plan.columns[column].first)
         if is_among_uuids and self.needs_key:
             return None
-        uuid = self._content.uuid(values) if is_among_uuids else derived_uuid("", plan.request.class_name)
+        uuid = self._uuid_of_values(values) if is_among_uuids else derived_uuid("", plan.request.class_name)
         self.unnumbered.add(position)
         return uuid
+
+    def _uuid_of_values(self, values: JsonObject) -> str:
+        """Derive a uuid from a row's properties. As in content uuids, `columns` must spell them as the row does."""
+        names = self._plan.names
+        left_out = [self._plan.request.in_python[name] for name in self._plan.columns if names.is_property_listed(name)]
+        return self._content.uuid(omit(values, *left_out))
 
     def for_blank_key(self, position: int) -> str:
         """Return a random uuid for a row without a key.
