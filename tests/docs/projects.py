@@ -1,8 +1,8 @@
 """Follows a page that builds a project, as its reader would.
 
 A block whose first line names a file, as `# main.py` does, is saved. `# main.py, continued` adds to the file.
-The commands of ```console blocks run in a shell, and must print what the page shows. `CLONE` stands for this
-repository. ```sh blocks don't run, because they install packages or start servers.
+The commands of ```console blocks run in a shell, and must print what the page shows. `EXAMPLES` stands for the
+folder examples/. ```sh blocks don't run, because they install packages or start servers.
 """
 
 import os
