@@ -1,0 +1,173 @@
+"""Before 1.33 and in local mode, a delete or an update by a length checks its matches.
+
+tests/server/test_known_faults.py shows these bugs on real servers. Here, local mode imitates them.
+"""
+
+import re
+from email.utils import formatdate
+
+import pytest
+
+from tests.support.definitions import prop, stored, uid
+from tests.support.filtered_writes import all_of, any_of, each_write, negated, where
+from tests.support.stand_ins import answer
+from tests.unit.query.wrong_indexes import LENGTHS, NOT_THREE, UNINDEXED, WrongIndexes
+from weaviate import Client
+from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.local.server_settings import Settings
+
+pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
+
+
+def on_version(version, *notes, **options):
+    meta = answer(200, {"version": version}, date=formatdate(usegmt=True))  # a mock would send no date
+    return WrongIndexes(*notes, answers={"/v1/meta": meta}, **options)
+
+
+@each_write
+@pytest.mark.parametrize(("length", "meant"), [(0, [0, 1, 2, 3]), (3, [1, 3, 4])])
+def test_a_negated_length_means_the_real_length_on_a_server_without_not(write, length, meant):
+    notes = on_version("1.32.0", *LENGTHS)
+
+    assert write(notes, where("len(text)", "NotEqual", length)) == meant
+    assert not any(re.search(rb"\bNot\b", request.content or b"") for request in notes.requests)
+
+
+@pytest.mark.parametrize(("version", "deleted"), [("1.28.4", [0]), ("1.28.5", [0, 1])])
+def test_other_lengths_are_checked_only_where_an_update_leaves_the_old_one(version, deleted):
+    notes = on_version(version, ("sea", "sea"), ("sea salt", "sea"))
+
+    assert notes.delete(where("len(text)", "Equal", 3)) == deleted
+
+
+def test_matches_that_an_old_server_does_not_list_are_spared_after_a_wrong_one():
+    notes = on_version("1.32.0", *LENGTHS, settings=Settings(maximum_results=2))
+
+    with pytest.warns(UserWarning, match="beyond the first 2 were skipped"):
+        assert notes.delete(NOT_THREE) == [1]
+
+
+def test_an_old_server_gets_a_length_inside_an_or_unchanged():
+    notes = on_version("1.32.0", *LENGTHS)
+
+    assert notes.delete(any_of(where("len(text)", "NotEqual", 0), where("len(text)", "Equal", 0))) == [0, 1, 2, 3, 4]
+
+
+def test_a_check_that_an_old_server_refuses_is_only_logged(caplog):
+    notes = on_version("1.32.0", *LENGTHS[:2])
+    notes.answers["graphql"] = answer(403)
+
+    assert notes.delete(NOT_THREE) == [1]
+    assert "wrong lengths in the index is incomplete" in caplog.text
+
+
+def test_local_mode_spares_a_missing_text_and_deletes_an_expired_match():
+    client = Client(":memory:")
+    expiry = {"enabled": True, "deleteOn": "at", "filterExpiredObjects": True}
+    settings = {"invertedIndexConfig": {"indexPropertyLength": True}, "objectTtlConfig": expiry}
+    client.schema.create_class({"class": "Note", "properties": [prop("text", "text"), prop("at", "date")], **settings})
+    client.data_object.create({"at": "2200-01-01T00:00:00Z"}, "Note")
+    expired = client.data_object.create({"text": "sea", "at": "2020-01-01T00:00:00Z"}, "Note")
+
+    result = client.batch.delete_objects("Note", where("len(text)", "NotEqual", 0), output="verbose")
+
+    assert [each["id"] for each in result["results"]["objects"]] == [expired]
+
+
+def local_notes(*notes):
+    client = Client(":memory:")
+    properties = [prop("n", "int"), prop("text", "text"), prop("error", "text")]
+    settings = {"indexPropertyLength": True}
+    client.schema.create_class({"class": "Note", "properties": properties, "invertedIndexConfig": settings})
+    for number, note in enumerate(notes):
+        client.data_object.create({"n": number, **note}, "Note", uid(number))
+    return client
+
+
+def left_after_delete(client, given):
+    client.batch.delete_objects("Note", given)
+    return [note["n"] for note in stored(client, "Note").values()]
+
+
+@pytest.mark.parametrize(
+    "has_text", [where("len(text)", "NotEqual", 0), negated(where("len(text)", "LessThan", 1))], ids=["NotEqual", "Not"]
+)
+def test_local_mode_spares_a_missing_text(has_text):
+    client = local_notes({}, {"text": "sea"}, {"text": ""}, {"text": "salt"})
+
+    assert left_after_delete(client, all_of(has_text, where("n", "LessThan", 3))) == [0, 2, 3]
+
+
+def test_an_or_reaches_an_object_without_values_that_its_other_operand_means():
+    client = local_notes({}, {"error": "timeout", "text": "sea"}, {"error": "", "text": "sea"})
+
+    assert left_after_delete(client, any_of(where("len(error)", "NotEqual", 0), where("len(text)", "Equal", 0))) == [2]
+
+
+def test_an_or_reaches_more_matches_than_the_server_lists():
+    notes = on_version("1.32.0", (None, UNINDEXED), *[("sea", "sea")] * 3, settings=Settings(maximum_results=2))
+
+    assert notes.delete(any_of(where("len(text)", "NotEqual", 0), where("n", "Equal", 0)), all=True) == [0, 1, 2, 3]
+
+
+def test_more_right_matches_than_the_server_lists_are_all_deleted(caplog):
+    notes = on_version("1.32.0", *[("salt", "salt")] * 3, settings=Settings(maximum_results=2))
+
+    assert notes.delete(NOT_THREE, all=True) == [0, 1, 2]
+    assert "the server lists only 2 matches" in caplog.text
+
+
+def test_a_condition_is_checked_although_the_check_of_another_is_incomplete():
+    notes = on_version("1.32.0", ("sea", UNINDEXED), ("salt", "salt"), settings=Settings(maximum_results=2))
+
+    with pytest.warns(UserWarning, match="beyond the first 2 were skipped"):
+        assert notes.delete(all_of(where("len(text)", "NotEqual", 9), NOT_THREE)) == [1]
+
+
+def test_a_filter_with_only_right_matches_gets_no_uuids():
+    notes = on_version("1.32.0", *LENGTHS[:2])
+
+    assert notes.delete(NOT_THREE) == [1]
+    assert uid(1).encode() not in notes.requests[-1].content
+
+
+def searches(notes):
+    return [request for request in notes.requests if b"Get" in (request.content or b"")]
+
+
+@pytest.mark.parametrize(("version", "number"), [("1.32.0", 1), ("1.33.0", 0), ("unknown", 0)])
+def test_only_an_old_server_lists_the_matches(version, number):
+    notes = on_version(version, *LENGTHS[:2])
+
+    assert notes.delete(NOT_THREE) == [1]
+    assert len(searches(notes)) == number
+
+
+def test_a_mock_of_an_old_server_gets_no_search():
+    notes = WrongIndexes(*LENGTHS[:2], answers={"/v1/meta": answer(200, {"version": "1.32.0"})})
+
+    assert notes.delete(NOT_THREE) == [1]
+    assert not searches(notes)
+
+
+def test_the_server_reports_an_unknown_property():
+    with pytest.raises(UnexpectedStatusCodeException, match="txet"):
+        on_version("1.32.0", *LENGTHS).delete(where("len(txet)", "NotEqual", 0))
+
+
+@each_write
+@pytest.mark.parametrize(
+    ("given", "meant"),
+    [
+        (where("owners", "IsNull", True), [0]),
+        (where("owners", "IsNull", False), [2]),
+        (where("len(owners)", "Equal", 0), [0]),
+    ],
+)
+def test_a_list_that_an_update_has_filled_is_spared(write, given, meant):
+    notes = on_version("1.28.4")
+    notes.direct.schema.property.create("Note", prop("owners", "int[]"))
+    for number, (owners, indexed) in enumerate([([], ""), ([7], ""), ([7], "x")]):
+        notes.put(number, "sea", owners=owners, indexed=indexed)
+
+    assert write(notes, given) == meant
