@@ -1,17 +1,22 @@
 """Everyday calls on a real server, next to an earlier release: `python -m benchmarks.bench_release [COMMIT]`.
 
 Needs the binary of a server of 1.39, as the tests do. The two releases take turns, as in `bench_server.py`.
+`--only dicts` runs only the works whose names match, and `--rounds` replaces their numbers of rounds.
 """
 
 from __future__ import annotations
 
+import argparse
 import json
+import re
 import shutil
 import subprocess
 import sys
 import tempfile
 from contextlib import ExitStack
+from dataclasses import replace
 from pathlib import Path
+from uuid import UUID
 
 from weaviate_codegen.cli import main as codegen
 
@@ -20,7 +25,7 @@ from benchmarks.bench_server import HEADER, Work, Worker, measure
 from benchmarks.harness import ROOT, print_table
 from tests.support import servers
 
-LAST_RELEASE = "d159e35e"
+LAST_RELEASE = "35f2368f"
 
 PROPERTIES = [{"name": "title", "dataType": ["text"]}, {"name": "number", "dataType": ["int"]}]
 WORKS = (
@@ -29,16 +34,23 @@ WORKS = (
     Work("a typed page", 40, 20),
     Work("1,000 typed rows", 40, 2),
     Work("import of 20,000 typed objects", 8, imports=20_000, warms_up=False),
+    Work("import of 5,000 dicts", 15, imports=5000, warms_up=False),
+    Work("import of 5,000 streamed dicts", 15, imports=5000, warms_up=False),
+    Work("update of 1,000 dicts", 15),
+    Work("update of 1,000 streamed dicts", 15),
 )
 
 PROGRAM = """
-import sys, time
+import sys, time, uuid
 
 url, *sys.path[:0] = sys.argv[1:]
 import weaviate
 from library import Article, Imported
 
 client = weaviate.Client(url)
+client.batch.configure(raise_on_error=True)
+rows = [{"title": "Tides", "number": number} for number in range(5000)]
+changes = [{"id": str(uuid.UUID(int=number + 1)), "number": number} for number in range(1000)]
 works = {
     "10 rows": lambda: client.query.get("Article", ["title", "number"]).with_limit(10).do(),
     "a grouped search": lambda: (
@@ -53,6 +65,10 @@ works = {
     "import of 20,000 typed objects": lambda: client.batch.import_objects(
         [Imported(title="Tides", number=number) for number in range(20_000)], Imported, progress=False
     ),
+    "import of 5,000 dicts": lambda: client.batch.import_objects(rows, "Imported", progress=False),
+    "import of 5,000 streamed dicts": lambda: client.batch.import_objects(iter(rows), "Imported", progress=False),
+    "update of 1,000 dicts": lambda: client.batch.update_objects("Article", changes, progress=False),
+    "update of 1,000 streamed dicts": lambda: client.batch.update_objects("Article", iter(changes), progress=False),
 }
 for line in sys.stdin:
     runs, name = line.strip().split(" ", 1)
@@ -63,32 +79,49 @@ for line in sys.stdin:
 """
 
 
-def prepare(folder: Path, commit: str) -> None:
-    """Write the sources of a commit, and the typed classes that both releases use."""
+def write_sources(folder: Path, commit: str) -> Path:
+    """Write the sources of a commit, and return their root."""
     archive = folder / "release.zip"
     subprocess.run(["git", "archive", "--output", archive, commit, "weaviate", "generated"], cwd=ROOT, check=True)
     shutil.unpack_archive(archive, folder / "release")
+    return folder / "release"
+
+
+def write_classes(folder: Path) -> None:
+    """Write the typed classes that both releases use."""
     classes = [{"class": name, "properties": PROPERTIES} for name in ("Article", "Imported")]
     (folder / "schema.json").write_text(json.dumps({"classes": classes}))
     codegen(["classes", f"--schema={folder / 'schema.json'}", f"--out={folder / 'library.py'}"])
 
 
-def main(commit: str = LAST_RELEASE) -> None:
+def main() -> None:
+    parser = argparse.ArgumentParser(description="Measure everyday calls next to an earlier release.")
+    parser.add_argument("commit", nargs="?", default=LAST_RELEASE)
+    parser.add_argument("--only", default="", help="a regular expression for the names of the works")
+    parser.add_argument("--rounds", type=int, help="the number of rounds of each work")
+    options = parser.parse_args()
+    works = [work for work in WORKS if re.search(options.only, work.name)]
+    compare([replace(work, rounds=options.rounds or work.rounds) for work in works], options.commit)
+
+
+def compare(works: list[Work], commit: str) -> None:
+    """Measure the works with both releases, and print the table."""
     with tempfile.TemporaryDirectory() as temporary, servers.temporary("1.39") as server, ExitStack() as running:
         folder = Path(temporary)
-        prepare(folder, commit)
+        write_classes(folder)
         client = running.enter_context(weaviate.Client(server.url))
         client.schema.create_class({"class": "Article", "properties": PROPERTIES})
         with client.batch(raise_on_error=True) as batch:
             for number in range(1000):
-                batch.add_data_object({"title": f"Part {number % 20}", "number": number}, "Article", vector=[9, number])
+                values = {"title": f"Part {number % 20}", "number": number}
+                batch.add_data_object(values, "Article", UUID(int=number + 1), vector=[9, number])
         workers: dict[str, Worker] = {}
-        for name, root in ("ours", ROOT), (commit, folder / "release"):
+        for name, root in ("ours", ROOT), (commit, write_sources(folder, commit)):
             worker = Worker([sys.executable, "-c", PROGRAM, server.url, root, root / "generated", folder])
             workers[name] = running.enter_context(worker)
-        rows = [row for work in WORKS for row in measure(work, workers, client)]
+        rows = [row for work in works for row in measure(work, workers, client)]
     print_table(HEADER, rows, "Weaviate 1.39 on loopback, medians in milliseconds")
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    main()
