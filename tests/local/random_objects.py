@@ -11,6 +11,7 @@ from urllib.parse import urlencode
 from hypothesis import strategies as st
 
 from tests.support.definitions import prop, uid
+from tests.support.real_values import POOL
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -27,24 +28,33 @@ NESTED = [
 ]
 """The nested properties of every object property."""
 
-texts = st.lists(st.sampled_from(WORDS), max_size=6).map(" ".join)
+
+def real(kind: str) -> st.SearchStrategy[Any]:
+    """Return values from the pool. Each example has only a few of them, so that filters match and sorts tie."""
+    few = st.lists(st.sampled_from(POOL[kind]), min_size=3, max_size=3, unique=True)
+    return st.shared(few, key=kind).flatmap(st.sampled_from)
+
+
+texts = st.lists(st.sampled_from(WORDS), max_size=6).map(" ".join) | real("text")
 components = st.floats(-1, 1, width=32, allow_subnormal=False).filter(lambda number: abs(number) > 1e-3)
-numbers = st.sampled_from([-1.5, 0, 0.25, 1, 2.5, 1000000, 0.00001])
+numbers = st.sampled_from([-1.5, 0, 0.25, 1, 2.5, 1000000, 0.00001]) | real("number")
+integers = st.integers(-3, 4) | real("int")
+dates = st.sampled_from(DATES) | real("date")
 nested = st.fixed_dictionaries(
     {},
     optional={
         "t": texts,
-        "i": st.integers(-3, 4),
-        "ds": st.lists(st.sampled_from(DATES), max_size=2),
+        "i": integers,
+        "ds": st.lists(dates, max_size=2),
         "o": st.fixed_dictionaries({}, optional={"n": st.lists(numbers, max_size=2)}),
     },
 )
 ELEMENTS: dict[str, st.SearchStrategy[Any]] = {
     "text": texts,
-    "int": st.integers(-3, 4),
+    "int": integers,
     "number": numbers,
     "boolean": st.booleans(),
-    "date": st.sampled_from(DATES),
+    "date": dates,
     "uuid": st.sampled_from([uid(1), uid(2), uid(50)]),
     "blob": texts.filter(bool).map(lambda text: base64.b64encode(text.encode()).decode()),
     "geoCoordinates": st.fixed_dictionaries(

@@ -3,7 +3,8 @@
     python -m tests.programs.explore_local_mode http://127.0.0.1:8080 [SECONDS [SEED]]
 
 Every difference is printed with the requests that led to it. This deletes every class of that server. Requests to which
-the server answers by chance, or fails because of a bug, are not made.
+the server answers by chance, or fails because of a bug, are not made. `escaped_answers.py` excuses what the server gets
+wrong about texts that JSON escapes.
 """
 
 from __future__ import annotations
@@ -18,6 +19,7 @@ from typing import Any
 from hypothesis import HealthCheck, Phase, given, seed, settings
 from hypothesis import strategies as st
 
+from tests.local.escaped_answers import has_escaped_names, sorts_escaped_texts, with_names
 from tests.local.random_objects import (
     STOPWORDS,
     Kind,
@@ -33,6 +35,7 @@ from tests.local.random_objects import (
 )
 from tests.local.random_queries import aggregates, filters, gets
 from tests.local.recorded import clear, comparable, difference
+from tests.support.real_values import escaped
 from tests.support.stand_ins import Exchange, exchange_with
 from weaviate.local import LocalTransport
 
@@ -220,7 +223,9 @@ def compare_answers(requests: list[Request], server: Exchange, local: Exchange) 
                 for each in (expected, actual)
             )
         problem = difference(expected, actual)
-        if problem is not None:
+        if problem and has_escaped_names(request):
+            problem = difference(with_names(expected, str), with_names(actual, escaped))
+        if problem and not sorts_escaped_texts(request, requests[:position]):
             found += 1
             print(
                 json.dumps({"problem": problem, "request": request, "before": requests[:position]}, ensure_ascii=False),

@@ -6,10 +6,13 @@ from collections import Counter
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
-from tests.search.calls import Call, uuids_of
+import pytest
+
+from tests.search.calls import STILL_ESCAPED, Call, uuids_of
 from tests.search.plain_answers import set_problem
 from tests.search.program_parts import uid
 from tests.search.search_calls import Nearby
+from tests.support.real_values import escaped
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -59,7 +62,11 @@ class Count(Call):
 
     def is_announced(self, problem: str, warned: frozenset[str]) -> bool:
         """Each request keeps others of the equally frequent values, so no plain request can repeat a cut list."""
-        return problem.startswith(CUT_LIST) and any(part in text for part in WARNINGS_OF_CUT_LISTS for text in warned)
+        if problem.endswith(STILL_ESCAPED) and not super().is_announced(STILL_ESCAPED, warned):
+            return False
+        if problem.startswith(CUT_LIST):
+            return any(part in text for part in WARNINGS_OF_CUT_LISTS for text in warned)
+        return problem == STILL_ESCAPED
 
     def simpler(self) -> Iterator[Call]:
         yield from super().simpler()
@@ -109,7 +116,7 @@ class Count(Call):
 
     def _figures_problem(self, result: Any, rows: list[Row], contents: Contents) -> str | None:
         if self.group:
-            counts = {int(each["groupedBy"]["value"]): each["meta"]["count"] for each in result}
+            counts = {float(each["groupedBy"]["value"]): each["meta"]["count"] for each in result}
             return _largest_problem(counts, Counter(_values(rows, self.group)), self.most_groups, contents)
         (figures,) = result
         got = [figures["meta"]["count"]]
@@ -117,13 +124,23 @@ class Count(Call):
         if self.measured:
             values = _values(rows, self.measured)
             got += [figures[self.measured]["count"] or 0, figures[self.measured]["sum"] or 0]
-            wanted += [len(values), sum(values)]
+            wanted += [len(values), _sum_of(values)]
         if got != wanted:
             return f"has other figures: {got}, not {wanted}"
         if self.frequent:
             counts = {each["value"]: each["occurs"] for each in figures[self.frequent]["topOccurrences"] or ()}
-            return _largest_problem(counts, Counter(_values(rows, self.frequent)), DEFAULT_OCCURRENCES, contents)
+            return self._facets_problem(counts, _values(rows, self.frequent), contents)
         return None
+
+    def _facets_problem(self, counts: dict[str, int], texts: list[str], contents: Contents) -> str | None:
+        """Say what is wrong with the most frequent texts. A plain request may escape them."""
+        escaped_texts = Counter(map(escaped, texts))
+        is_escaped = counts.keys() <= escaped_texts.keys() and not counts.keys() <= set(texts)
+        wanted = escaped_texts if is_escaped else Counter(texts)
+        problem = _largest_problem(counts, wanted, DEFAULT_OCCURRENCES, contents)
+        if is_escaped and self.way != "plain":
+            return f"{problem}, and {STILL_ESCAPED}" if problem else STILL_ESCAPED
+        return problem
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -143,6 +160,13 @@ def _counted_uuids(groups: list[Row]) -> list[str]:
 
 def _values(rows: list[Row], name: str) -> list[Any]:
     return [row[name] for row in rows if name in row]
+
+
+def _sum_of(values: list[float]) -> Any:
+    """Return the sum, with room for the rounding errors of adding floats in any order."""
+    magnitude = sum(map(abs, values))
+    is_exact = magnitude < 2**53 and all(value == int(value) for value in values)
+    return sum(values) if is_exact else pytest.approx(sum(values), abs=magnitude * 1e-14)
 
 
 def _largest_problem(counts: dict[Any, int], wanted: Counter[Any], most: int | None, contents: Contents) -> str | None:

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 WORSE = "worse than plain"
 WRONG = "wrong, as plain is"
 OTHERWISE_WRONG = "wrong in another way than plain"
+ESCAPED_SORT = "known: a sort by escaped texts"
 
 LEFT_OUT = "was left out of a request"
 """A part of the warning about a skipped workaround. The other workarounds may then shift which objects are wrong."""
@@ -30,6 +31,9 @@ def blame(stage: Stage, call: Call, ours: Answer) -> tuple[str, str]:
     if ours.problem and call.is_announced(ours.problem, ours.warned):
         return "warned", f"the call {ours}"
     contents = call.seen(stage.contents())
+    if stage.url and _is_sorted_as_escaped(call, ours, contents):
+        return ESCAPED_SORT, f"the call {ours}"
+    contents = replace(contents, sorts_escaped=bool(stage.url) and not contents.has_shards)
     plain = stage.plain_answer(call.plain(contents) if _lacks_workaround(ours) else call.best_plain(contents))
     listings = _plain_listings(stage, call)
     by_filter = frozenset[str]().union(*(each.wrong_objects for each in listings))
@@ -51,6 +55,11 @@ def blame(stage: Stage, call: Call, ours: Answer) -> tuple[str, str]:
     if is_same and plain and plain.is_right and isinstance(call, Count):
         plain = replace(plain, problem=call.problem(plain.result, contents, contents))  # by the same standard
     return outcome_of(ours, plain, is_same=is_same), f"the call {ours}; the plain request {plain or 'does not exist'}"
+
+
+def _is_sorted_as_escaped(call: Call, ours: Answer, contents: Contents) -> bool:
+    """Return True if an answer would be right if sorts were meant to compare escaped texts, as servers do."""
+    return not ours.error and not call.problem(ours.result, replace(contents, sorts_escaped=True), contents)
 
 
 def _plain_listings(stage: Stage, call: Call) -> list[Answer]:

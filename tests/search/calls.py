@@ -6,8 +6,9 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, ClassVar
 
 from tests.search.drawn_classes import TIMESTAMPS, hiding_date
-from tests.search.plain_answers import conditions, in_order, numbers_of, page_problem, set_problem, sort_keys
+from tests.search.plain_answers import conditions, meaning_of, numbers_of, page_problem, set_problem
 from tests.search.program_parts import uid
+from tests.support.real_values import LARGE_INTS
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -16,6 +17,8 @@ if TYPE_CHECKING:
 
 DEFAULT_LIMIT = 100
 DEFAULT_LIMIT_WITH_OFFSET = 10
+STILL_ESCAPED = "has escaped texts"
+"""The problem of facets or groups that are right in all else."""
 VALUE_KEYS = {
     "int": "valueInt",
     "number": "valueNumber",
@@ -80,7 +83,7 @@ class Call:
 
     def is_announced(self, problem: str, warned: frozenset[str]) -> bool:
         """Return True if a problem differs from one request to the next, and a warning names just that problem."""
-        return False
+        return problem == STILL_ESCAPED and any("escape" in text for text in warned)
 
     def simpler(self) -> Iterator[Call]:
         """Yield the same call with less in it."""
@@ -88,6 +91,21 @@ class Call:
             yield replace(self, where=where)
         if self.where and not self.writes:
             yield replace(self, where=None)
+
+    def _is_same_row(self, row: Row, wanted: Row, contents: Contents) -> bool:
+        return row.keys() == wanted.keys() and all(
+            self._is_same(name, row[name], wanted[name], contents) for name in row
+        )
+
+    def _is_same(self, name: str, value: Any, stored: Any, contents: Contents) -> bool:
+        """Return True if a result has the stored value. A typed object spells a date in its own way."""
+        if value is None and stored in LARGE_INTS:
+            return self._may_lack_large_ints(name, contents)
+        item = contents.properties.get(name, {}) if self.way == "typed" else {}
+        return meaning_of(value, item) == meaning_of(stored, item)
+
+    def _may_lack_large_ints(self, name: str, contents: Contents) -> bool:
+        return False
 
     def _properties(self, names: Iterable[str]) -> str:
         return f"typed_properties(Model, {list(names)})" if self.way == "typed" else str(list(names))
@@ -134,12 +152,16 @@ class Get(Call):
     def wrong_objects(self, result: Any, before: Contents, after: Contents) -> set[str]:
         return set(uuids_of(result)) ^ self.matches(before).keys()
 
+    def _may_lack_large_ints(self, name: str, contents: Contents) -> bool:
+        """GraphQL returns null for them, and only a typed query has a workaround."""
+        return self.way == "plain" or (contents.uses_graphql and self.way != "typed")
+
     def _rows_problem(self, result: list[Row], contents: Contents) -> str | None:
         for row in result:
             key = row["_additional"]["id"]
             stored = contents.rows.get(key, {})
             wanted = {name: stored.get(name) for name in self.returned} | {"_additional": {"id": key}}
-            if stored and row != wanted:
+            if stored and not self._is_same_row(row, wanted, contents):
                 return f"has another row: {row}, not {wanted}"
             if key in contents.expired and hiding_date(contents.definition) in (*self.returned, *TIMESTAMPS):
                 return f"has an expired object: {row}"
@@ -149,7 +171,7 @@ class Get(Call):
         if problem := set_problem(uuids_of(result), matches, contents):
             return problem
         rows = [matches[key] for key in uuids_of(result)]
-        if sort_keys(rows, self.sort) != sort_keys(in_order(rows, self.sort), self.sort):
+        if contents.sort_keys(rows, self.sort) != contents.sort_keys(contents.in_order(rows, self.sort), self.sort):
             return f"is not in order: {numbers_of(uuids_of(result), contents)}"
         return self._rows_problem(result, contents)
 
@@ -283,14 +305,16 @@ class KeyWalk(Get):
         key = next(key for key in self.where if key.startswith("value"))
         query = f"query.with_limit({len(contents.matches(self.where)) // self.pages + 1})"
         if self.where["operator"].endswith("Equal"):
-            query += f".with_offset([row[{name!r}] for row in result].count(where[{key!r}]))"
+            query += f".with_offset(count_ties(keys, where[{key!r}]))"
         body = [
             *self._get("where").splitlines(),
-            f"result += {self.way}(client, {query})",
-            "if result:",
-            f"    where = where | {{{key!r}: result[-1][{name!r}]}}",
+            f"page = {self.way}(client, {query})",
+            "result += page",
+            f"keys += [key_of(other, NAME, TENANT, row, {name!r}) for row in page]",
+            "if keys:",
+            f"    where = where | {{{key!r}: keys[-1]}}",
         ]
-        start = f"where = {self.where}\nresult = []\nfor _ in range({self.pages}):"
+        start = f"where = {self.where}\nresult = []\nkeys = []\nfor _ in range({self.pages}):"
         return "\n    ".join([start, *body])
 
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
@@ -325,7 +349,7 @@ class Reader(Job):
         names = self.options.get("properties", before.properties)
         for item in result:
             wanted = values_of({name: before.rows[item["id"]].get(name) for name in names})
-            if values_of(item["properties"]) != wanted:
+            if not self._is_same_row(values_of(item["properties"]), wanted, before):
                 return f"has another row: {item['properties']}, not {wanted}"
         return None
 

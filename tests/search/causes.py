@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING
 
 from tests.search.calls import Get, KeyWalk, OffsetWalk, Page
 from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS
-from tests.search.plain_answers import RANGES, conditions, name_of
+from tests.search.plain_answers import RANGES, conditions, name_of, terms_of
 from tests.search.search_calls import Groups
+from tests.support.real_values import is_missorted
 from weaviate._core.definitions import DEFAULT_RESCORE_LIMIT
 
 if TYPE_CHECKING:
@@ -34,6 +35,7 @@ class Circumstances:
     * "was empty NAME" after an update has changed an empty text
     * "empty token NAME" after a searchable text with the tokenization `field` was empty
     * "deleted NAME" after an object with a value was deleted
+    * "negative zero NAME" after -0.0 was written
     * "old versions" after an object was deleted or moved to another place, which gives it a new document id
     """
     hides_definitions: bool
@@ -138,6 +140,21 @@ class Circumstances:
         call = self.call
         has_offset = isinstance(call, OffsetWalk) or (isinstance(call, KeyWalk) and "Equal" in call.where["operator"])
         return has_offset and bool(call.sort or call.where) and self.contents.has_shards
+
+    def merges_missorted_texts(self) -> bool:
+        """Return True for a sort of several shards by a text, if escaping changes the order of the matches."""
+        rows = self.call.matches(self.contents).values()
+        names = [name for name in self.sorted_by() if DATA_TYPES.get(name) == "text"]
+        return self.contents.has_shards and any(is_missorted(row.get(name, "") for row in rows) for name in names)
+
+    def has_token_with_line_break(self, names: set[str]) -> bool:
+        rows, properties = self.contents.rows.values(), self.contents.properties
+        return any("\n" in term for name in names for row in rows for term in terms_of(row.get(name), properties[name]))
+
+    def reads_negative_zero(self) -> bool:
+        """Return True if the filter has -0.0, or if the call compares or adds up a property that has had it."""
+        names = self.names() | self.sorted_by() | {getattr(self.call, "measured", None)}
+        return self.any_is("negative zero", names) or bool(re.search(r"-0\.0\b", str(self.call.where)))
 
     def writes_without_definition(self) -> bool:
         return self.call.writes and self.hides_definitions
@@ -345,6 +362,31 @@ KNOWN_FAULTS = [
         lambda given, _: given.hides_definitions and given.is_walk_of_shards(),
         outcomes=("worse than plain",),
         symptom="the call repeats objects.*, with a warning; the plain request",
+    ),
+    KnownFault(
+        "a sort of several shards by escaped texts",
+        "each shard sorts the escaped texts, and the merge the real ones. For one shard, `blame.py` knows the order",
+        lambda given, _: given.merges_missorted_texts(),
+        outcomes=("wrong, as plain is", "wrong in another way than plain"),
+        symptom="the call (has other values|is not in order|repeats objects)",
+        is_noted_locally=False,
+    ),
+    KnownFault(
+        "Like across a line break",
+        "the wildcards match no line break, which only a token of `field` can have. Local mode does the same",
+        lambda given, _: given.has_token_with_line_break(given.names("Like")),
+    ),
+    KnownFault(
+        "a write by Not of Like, across a line break",
+        "the same. Not then matches these objects",
+        lambda given, _: given.has_token_with_line_break(given.negated("Like")),
+        outcomes=("wrong write, as plain is",),
+    ),
+    KnownFault(
+        "negative zero",
+        "the indexes have -0.0 as the lowest number",
+        lambda given, server: not server.since("1.38") and given.reads_negative_zero(),
+        outcomes=("wrong, as plain is", "wrong write, as plain is"),
     ),
 ]
 """Wrong answers that the client neither repairs nor warns of. Keep each as narrow as its reason."""

@@ -12,13 +12,12 @@ import warnings
 from contextlib import redirect_stderr, redirect_stdout
 from dataclasses import dataclass, replace
 from pathlib import Path
-from random import Random
 from typing import TYPE_CHECKING, Any
 
 import weaviate
 from tests.search.calls import VALUE_KEYS
 from tests.search.drawn_calls import Filters, type_of
-from tests.search.drawn_classes import draw_class, draw_row
+from tests.search.drawn_classes import CaseRandom, draw_class, draw_row
 from tests.search.program_parts import remove, uid, write
 from weaviate.cli.command_line import main
 from weaviate.exceptions import WeaviateBaseError
@@ -44,7 +43,7 @@ class CopyCase:
     """The classes of one seed on a server. `run` returns a text for each answer that changed."""
 
     def __init__(self, seed: int, url: str, server: Abilities) -> None:
-        self.draw = draw = Random(seed)
+        self.draw = draw = CaseRandom(seed)
         self.url = url
         self.server = replace(server, has_own_process=False)  # draws no time to live, which a copy starts again
         self.size = draw.choice([8, 25, 25, 60, 220])

@@ -21,19 +21,17 @@ from tests.search.calls import (
     Page,
     Update,
 )
-from tests.search.drawn_classes import EXPIRY_DATE, NUMERIC, PLACES, WORDS, draw_row, draw_value, hiding_date
+from tests.search.drawn_classes import EXPIRY_DATE, NUMERIC, PLACES, STOPWORDS, WORDS, draw_row, draw_value, hiding_date
 from tests.search.exact_calls import with_exact
 from tests.search.expiry_calls import WAYS_TO_REFILL, Refill
-from tests.search.plain_answers import RANGES
+from tests.search.plain_answers import RANGES, terms_of
 from tests.search.program_parts import uid
 from tests.search.search_calls import DepthWalk, Groups, Nearby, SearchWalk
 from tests.search.searches import Searches
 
 if TYPE_CHECKING:
-    from random import Random
-
     from tests.search.calls import Call
-    from tests.search.drawn_classes import Abilities
+    from tests.search.drawn_classes import Abilities, CaseRandom
     from tests.search.plain_answers import Row, Sort
 
 WITH_LENGTH = ("text", "text[]", "int[]")
@@ -51,7 +49,7 @@ def has_index(item: Row) -> bool:
 class Filters:
     """Draws filters. A few need an index that the class lacks, so that refusals are compared too."""
 
-    def __init__(self, draw: Random, definition: Row, size: int, server: Abilities, changed: str | None) -> None:
+    def __init__(self, draw: CaseRandom, definition: Row, size: int, server: Abilities, changed: str | None) -> None:
         self.draw = draw
         self.size = size
         self.server = server
@@ -174,14 +172,15 @@ class Filters:
         if item.get("tokenization") == "trigram":
             return self.draw.choice(["sea", "eal", "Tid", "afe"])
         if type_of(item).startswith("text"):
-            return self.draw.choice(WORDS)
+            tokens = terms_of(self.draw.real_value("text"), {"tokenization": item.get("tokenization", "word")})
+            return self.draw.choice([token for token in tokens if token not in STOPWORDS] or WORDS)
         return draw_value(self.draw, type_of(item).removesuffix("[]"))
 
 
 class Calls:
     """Draws calls for a class as it is at one point of its history."""
 
-    def __init__(self, draw: Random, definition: Row, size: int, server: Abilities, changed: str | None) -> None:
+    def __init__(self, draw: CaseRandom, definition: Row, size: int, server: Abilities, changed: str | None) -> None:
         self.draw = draw
         self.definition = definition
         self.size = size
@@ -209,7 +208,7 @@ class Calls:
 
     def _any_read(self) -> Call:
         weights = {self._page: 8, self._offset_walk: 4, self._key_walk: 1, self._count: 5, self._reader: 6}
-        weights[self._dry_run] = 4
+        weights |= {self._dry_run: 4, self._facets: 1}
         searches = {self._depth_walk: 3, self._search_walk: 1, self._groups: 1.5, self._nearby: 1}
         factor = 50 if self.server.mostly_searches else 1
         weights |= {kind: weight * factor for kind, weight in searches.items()}
@@ -337,6 +336,11 @@ class Calls:
         elif chance < 0.45 and self._names("text"):
             query["frequent"] = draw.choice(self._names("text"))
         return Count(**query)
+
+    def _facets(self) -> Call | None:
+        """Return the most frequent texts of all objects, which servers read in another way than those of a filter."""
+        names = self._names("text")
+        return Count(way=self._query()["way"], frequent=self.draw.choice(names)) if names else None
 
     def _dry_run(self) -> Call | None:
         return DryRun(where=self.filters.risky()) if self.fits_one_answer else None

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date, timedelta
+from random import Random
 from typing import TYPE_CHECKING, Any
 
-if TYPE_CHECKING:
-    from random import Random
+from tests.support.real_values import POOL
 
+if TYPE_CHECKING:
     from tests.search.plain_answers import Row
 
 
@@ -93,12 +94,31 @@ DATA_TYPES = {
 
 NUMERIC = ("int", "number", "date")
 WORDS = ["sea", "Sea", "seal", "salt", "tide", "reef", "café", "cafe"]
+STOPWORDS = ["at", "the"]
+"""The English stopwords that drawn texts have."""
 WITHOUT_WORDS = ["?", "-", "\N{THUMBS UP SIGN}"]
 PLACES = [{"latitude": 10 * number + 10, "longitude": 5} for number in range(4)]
 EXPIRY_DATE = "until"
 TIMESTAMPS = ("_creationTimeUnix", "_lastUpdateTimeUnix")
 PAST = "2001-01-01T00:00:00Z"
 FUTURE = "2201-01-01T00:00:00Z"
+
+
+class CaseRandom(Random):
+    """The random numbers of a case, and its part of the pool of real values.
+
+    The part is small, so that filters match and sorts tie. For some data types it is empty, because the client takes
+    other paths for a property without large integers or escaped texts.
+    """
+
+    def __init__(self, seed: int) -> None:
+        super().__init__(seed)
+        self.real_values = {name: self.sample(values, self.choice([0, 2, 4, 5])) for name, values in POOL.items()}
+
+    def real_value(self, data_type: str) -> Any:
+        """Return one of the case's real values, or None if it is the turn of a simple value."""
+        values = self.real_values.get(data_type)
+        return self.choice(values) if values and self.random() < 0.4 else None
 
 
 def draw_class(draw: Random, server: Abilities) -> Row:
@@ -173,10 +193,12 @@ def draw_property(draw: Random, name: str, server: Abilities) -> Row:
     return item
 
 
-def draw_value(draw: Random, data_type: str) -> Any:
+def draw_value(draw: CaseRandom, data_type: str) -> Any:
     """Return a value to store. There are few different ones, so that many objects tie."""
     if data_type.endswith("[]"):
         return [draw_value(draw, data_type.removesuffix("[]")) for _ in range(draw.choice([0, 1, 1, 2, 3]))]
+    if (real := draw.real_value(data_type)) is not None:
+        return real
     match data_type:
         case "int":
             return draw.randrange(-2, 5)
@@ -207,7 +229,7 @@ def _draw_text(draw: Random) -> str:
     return draw.choice([" ", " ", "-"]).join(draw.sample([*WORDS, "the"], 2))
 
 
-def draw_row(draw: Random, number: int, definition: Row, missing: float) -> Row:
+def draw_row(draw: CaseRandom, number: int, definition: Row, missing: float) -> Row:
     """Return the properties of an object. `missing` is the chance that one has no value."""
     row: Row = {"n": number}
     for item in definition["properties"]:

@@ -245,5 +245,5 @@ def program(verdict: Verdict, server: Abilities) -> str:
         ):
             parts[name] = inspect.getsource(function)
     end = "print(result)" if isinstance(verdict.case.steps[-1], Call) else ""
-    imports = "import contextlib, functools, json, sys, time, unittest.mock, uuid, weaviate\n"
+    imports = "import contextlib, datetime, functools, json, sys, time, unittest.mock, uuid, weaviate\n"
     return "\n".join([imports, *reversed(parts.values()), body, end])

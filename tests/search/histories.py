@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from copy import deepcopy
 from dataclasses import dataclass, replace
-from random import Random
 from typing import TYPE_CHECKING, Any
 
 from tests.search.calls import Call, CursorWalk, KeyWalk
@@ -19,6 +18,7 @@ from tests.search.drawn_classes import (
     PAST,
     TIMESTAMPS,
     WITHOUT_WORDS,
+    CaseRandom,
     draw_class,
     draw_property,
     draw_row,
@@ -74,7 +74,7 @@ class Case:
 
 
 def draw_case(seed: int, server: Abilities) -> Case:
-    draw = Random(seed)
+    draw = CaseRandom(seed)
     query_api = draw.choice(["graphql", "search", "auto"] if server.since("1.38") else ["graphql", "auto"])
     has_low_thresholds = draw.random() < 0.8
     steps = History(draw, server).draw_steps()
@@ -92,7 +92,7 @@ def draw_case(seed: int, server: Abilities) -> Case:
 class History:
     """Draws the steps of a case, and follows what they do to the definition."""
 
-    def __init__(self, draw: Random, server: Abilities) -> None:
+    def __init__(self, draw: CaseRandom, server: Abilities) -> None:
         self.draw = draw
         self.server = server
         self.steps: list[Step | Call] = []

@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import operator
 import re
+import unicodedata
 from collections import Counter
 from dataclasses import dataclass, replace
+from datetime import datetime
 from fnmatch import fnmatchcase
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from tests.search.drawn_classes import PAST, TIMESTAMPS, hiding_date
+from tests.support.real_values import escaped
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -25,6 +28,7 @@ RANGES = {
     "LessThan": operator.lt,
     "LessThanEqual": operator.le,
 }
+_FOLDED = str.maketrans({"é": "e", "É": "E", "ß": "ss"})
 
 
 @dataclass(frozen=True)
@@ -45,6 +49,10 @@ class Contents:
     """The time up to which objects have expired, if they expire by a timestamp."""
     hides_definition: bool = False
     """True if the client may not read the class. It then hides no object by itself, as for a call by name."""
+    uses_graphql: bool = True
+    """False if the client sends the drawn queries as search messages."""
+    sorts_escaped: bool = False
+    """True if sorts compare the escaped form of texts. Like `misjudged`, it lets a check follow the server."""
 
     @cached_property
     def properties(self) -> dict[str, Row]:
@@ -79,6 +87,21 @@ class Contents:
             }
         return self._matches[known]
 
+    def sort_key(self, row: Row, name: str) -> tuple[Any, ...]:
+        """A missing value comes first, and case does not count."""
+        value = meaning_of(row.get(name), self.properties.get(name, {}))
+        if isinstance(value, str):
+            return (escaped(value.lower()) if self.sorts_escaped else value.lower(),)
+        return () if value is None else (value,)
+
+    def sort_keys(self, rows: list[Row], sort: Sort) -> list[tuple[Any, ...]]:
+        return [tuple(self.sort_key(row, name) for name, _ in sort) for row in rows]
+
+    def in_order(self, rows: list[Row], sort: Sort) -> list[Row]:
+        for name, order in reversed(sort):
+            rows = sorted(rows, key=lambda row, name=name: self.sort_key(row, name), reverse=order == "desc")
+        return rows
+
     @cached_property
     def _matches(self) -> dict[str, dict[str, Row]]:
         return {}
@@ -99,7 +122,7 @@ class Contents:
             return _compares(kind, [len(stored or "")], [wanted])
         item = self.properties.get(name, {})
         terms = terms_of(stored, item)
-        if kind == "ContainsAny" and not item.get("tokenization"):  # the lists of `exact_calls.py` are long
+        if kind == "ContainsAny" and name == "n":  # the lists of `exact_calls.py` are long
             return any(term in wanted for term in terms)
         if kind.startswith("Contains"):
             results = [_compares("Equal", terms, terms_of(each, item)) for each in wanted]
@@ -115,6 +138,11 @@ def _compares(kind: str, terms: list[Any], wanted: list[Any]) -> bool:
     return set(wanted).issubset(terms) == (kind == "Equal")
 
 
+def meaning_of(value: Any, item: Row) -> Any:
+    """Return the seconds since 1970 for a date, which has many spellings. Return any other value as it is."""
+    return datetime.fromisoformat(value).timestamp() if value and item.get("dataType") == ["date"] else value
+
+
 def terms_of(value: Any, item: Row) -> list[Any]:
     """Return what a filter compares: the items of a list, and the tokens of a text."""
     if value is None:
@@ -122,12 +150,12 @@ def terms_of(value: Any, item: Row) -> list[Any]:
     if isinstance(value, list):
         return [term for each in value for term in terms_of(each, item)]
     if not item.get("tokenization"):
-        return [value]
+        return [meaning_of(value, item)]
     if (item.get("textAnalyzer") or {}).get("asciiFold"):
-        value = value.replace("é", "e")
+        value = unicodedata.normalize("NFC", value).translate(_FOLDED)
     match item["tokenization"]:
         case "field":
-            return [value]
+            return [value.strip()]
         case "whitespace":
             return value.split()
         case "lowercase":
@@ -181,24 +209,6 @@ def value_of(condition: Row) -> Any:
     return next(value for key, value in condition.items() if key.startswith("value"))
 
 
-def sort_key(row: Row, name: str) -> tuple[Any, ...]:
-    """A missing value comes first, and case does not count."""
-    value = row.get(name)
-    if value is None:
-        return ()
-    return (value.lower() if isinstance(value, str) else value,)
-
-
-def sort_keys(rows: list[Row], sort: Sort) -> list[tuple[Any, ...]]:
-    return [tuple(sort_key(row, name) for name, _ in sort) for row in rows]
-
-
-def in_order(rows: list[Row], sort: Sort) -> list[Row]:
-    for name, order in reversed(sort):
-        rows = sorted(rows, key=lambda row, name=name: sort_key(row, name), reverse=order == "desc")
-    return rows
-
-
 def set_problem(found: list[str], matches: dict[str, Row], contents: Contents, *, is_whole: bool = True) -> str | None:
     """Say what is wrong with some uuids: each must be a match, and come once. If `is_whole`, none may be missing."""
     if extra := [key for key in found if key not in matches]:
@@ -215,14 +225,14 @@ def page_problem(found: list[str], matches: dict[str, Row], contents: Contents, 
     """Say what is wrong with a page. It compares the values to sort by, because tied objects come in any order."""
     if problem := set_problem(found, matches, contents, is_whole=False):
         return problem
-    got = sort_keys([matches[key] for key in found], sort)
-    ordered = in_order(list(matches.values()), sort)
-    wanted = sort_keys(ordered[page], sort)
+    got = contents.sort_keys([matches[key] for key in found], sort)
+    ordered = contents.in_order(list(matches.values()), sort)
+    wanted = contents.sort_keys(ordered[page], sort)
     living = [row for row in ordered if row["_id"] not in contents.expired]
-    if got in (wanted, sort_keys(living[page], sort)):
+    if got in (wanted, contents.sort_keys(living[page], sort)):
         return None
     # Servers drop expired objects from the finished page.
-    expired = sort_keys([row for row in ordered if row["_id"] in contents.expired], sort)
+    expired = contents.sort_keys([row for row in ordered if row["_id"] in contents.expired], sort)
     remaining = iter(wanted)
     if all(key in remaining for key in got) and Counter(wanted) - Counter(got) <= Counter(expired):
         return None

@@ -1,6 +1,7 @@
 """The functions that drawn programs call. A printed program includes the source of those that it needs."""
 
 import contextlib
+import datetime
 import functools
 import json
 import time
@@ -165,6 +166,19 @@ def stored_form(item):
     """Return a typed object in the form of the REST API."""
     properties = {name: value for name, value in item.to_dict().items() if name != "_additional"}
     return {"id": str(item.uuid), "properties": properties}
+
+
+def key_of(client, name, tenant, row, key):
+    """Return a property of a query's row. GraphQL has null for an integer beyond 32 bits, so REST reads that."""
+    if row[key] is None:
+        row = client.data_object.get_by_id(row["_additional"]["id"], class_name=name, tenant=tenant)["properties"]
+    return row.get(key)
+
+
+def count_ties(keys, bound):
+    """Count the numbers or dates that equal a bound."""
+    parse = datetime.datetime.fromisoformat if isinstance(bound, str) else float
+    return sum(parse(key) == parse(bound) for key in keys)
 
 
 def rows_of(answer):

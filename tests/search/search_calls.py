@@ -7,8 +7,9 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
-from tests.search.calls import Get, uuids_of
+from tests.search.calls import STILL_ESCAPED, Get, uuids_of
 from tests.search.plain_answers import numbers_of, set_problem
+from tests.support.real_values import escaped
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -89,7 +90,7 @@ class DepthWalk(SearchCall):
         if result.get("total", len(found)) != len(found):
             return f"has another total: {result.get('total')}, but its pages have {len(found)} objects"
         if "facets" in result:
-            facets = {int(each["groupedBy"]["value"]): each["meta"]["count"] for each in result["facets"]}
+            facets = {float(each["groupedBy"]["value"]): each["meta"]["count"] for each in result["facets"]}
             counted = Counter(matches[key][self.group] for key in found if self.group in matches[key])
             if facets != counted:
                 return f"has other facets: {facets}, not {dict(counted)}"
@@ -179,11 +180,15 @@ class Groups(SearchCall):
         room = _room_for_all(contents) - self.offset
         query = (
             f"query{self.search.code()}.with_group_by([{self.group!r}], {room}, {room}).with_limit({room})"
-            f".with_additional('group {{ count hits {{ {' '.join(self._in_hits())} _additional {{ id }} }} }}')"
+            f".with_additional('group {{ groupedBy {{ value }} count hits {{ {' '.join(self._in_hits())} _additional {{ id }} }} }}')"
         )
         if self.offset:
             query += f".with_offset({self.offset})"
         return f"{self._start(contents)}result = [row['_additional']['group'] for row in {self.way}(client, {query})]"
+
+    def _may_lack_large_ints(self, name: str, contents: Contents) -> bool:
+        """The hits of a typed query have no workaround either."""
+        return self.way == "plain" or contents.uses_graphql
 
     def _in_hits(self) -> list[str]:
         return sorted({"n", self.group})
@@ -210,11 +215,14 @@ class Groups(SearchCall):
         skipped = required - {values.get(key) for key in self._found(result, contents)}
         if self.search.kind != "near_vector" or len(skipped) > self.offset:
             return False
-        return not self._groups_problem(result, [key for key in wanted if values[key] not in skipped], contents)
+        others = [key for key in wanted if values[key] not in skipped]
+        return self._groups_problem(result, others, contents) in (None, STILL_ESCAPED)
 
     def is_announced(self, problem: str, warned: frozenset[str]) -> bool:
         """Among groups at the same distance, each request skips other ones."""
-        return problem == SKIPPED_GROUPS and any("repeat and skip groups" in text for text in warned)
+        if problem == SKIPPED_GROUPS:
+            return any("repeat and skip groups" in text for text in warned)
+        return super().is_announced(problem, warned)
 
     def _groups_problem(self, result: Any, wanted: list[str], before: Contents) -> str | None:
         matches = {key: before.rows[key] for key in wanted}
@@ -229,10 +237,24 @@ class Groups(SearchCall):
             if group["count"] != len(group["hits"]):
                 return f"has another count: {group['count']} for {len(group['hits'])} hits"
             for key, hit in zip(uuids_of(group["hits"]), group["hits"], strict=True):
-                if any(hit[name] != before.rows[key].get(name) for name in self._in_hits()):
+                if not all(
+                    self._is_same(name, hit[name], before.rows[key].get(name), before) for name in self._in_hits()
+                ):
                     return f"has another hit: {hit}"
             seen |= values
-        return None
+        return self._names_problem(result, before)
+
+    def _names_problem(self, result: Any, contents: Contents) -> str | None:
+        """Say what is wrong with the names of groups by a text. A plain request may escape them."""
+        if contents.properties[self.group]["dataType"] != ["text"]:
+            return None
+        names = [group["groupedBy"]["value"] or "" for group in result if group["hits"]]
+        texts = [group["hits"][0][self.group] or "" for group in result if group["hits"]]
+        if names == texts:
+            return None
+        if names == [escaped(text) for text in texts]:
+            return None if self.way == "plain" else STILL_ESCAPED
+        return f"has other names of groups: {names}, not {texts}"
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -6,14 +6,12 @@ from dataclasses import dataclass
 from math import hypot
 from typing import TYPE_CHECKING, Literal
 
-from tests.search.drawn_classes import WORDS
+from tests.search.drawn_classes import STOPWORDS, WORDS
 from tests.search.plain_answers import terms_of
 from tests.search.program_parts import vector
 
 if TYPE_CHECKING:
-    from random import Random
-
-    from tests.search.drawn_classes import Abilities
+    from tests.search.drawn_classes import Abilities, CaseRandom
     from tests.search.plain_answers import Contents, Row
 
 
@@ -57,7 +55,7 @@ class Search:
         item = contents.properties[name]
         words = terms_of(self.arguments["query"], item)
         if item["tokenization"] == "word" and contents.definition["invertedIndexConfig"]["stopwords"]["preset"] == "en":
-            words = [word for word in words if word != "the"]
+            words = [word for word in words if word not in STOPWORDS]
         return {word: word in terms_of(row.get(name), item) for word in words}
 
 
@@ -69,7 +67,7 @@ def distance_of(number: int) -> float:
 class Searches:
     """Draws searches for a class. Each method returns None if the class can't have such a search."""
 
-    def __init__(self, draw: Random, definition: Row, size: int, server: Abilities) -> None:
+    def __init__(self, draw: CaseRandom, definition: Row, size: int, server: Abilities) -> None:
         self.draw = draw
         self.server = server
         self.texts = [item["name"] for item in definition["properties"] if item.get("indexSearchable")]
@@ -118,4 +116,5 @@ class Searches:
         return Search("near_vector", {"content": [1, 0], "distance": distance})
 
     def _words(self) -> str:
-        return " ".join(self.draw.sample(WORDS, 2))
+        first, second = self.draw.sample(WORDS, 2)
+        return f"{first} {self.draw.real_value('text') or second}"

@@ -144,8 +144,15 @@ class Stage:
             tenant = self.variables["TENANT"]
             neighbors = self._list("neighbor") if tenant else {}
             rows, border = self._list(tenant), self.variables.get("BORDER", 0)
-            most, is_hidden = self.server.maximum_results, self.hides_definitions
-            self._contents = Contents(definition, rows, neighbors, most, border=border, hides_definition=is_hidden)
+            self._contents = Contents(
+                definition,
+                rows,
+                neighbors,
+                self.server.maximum_results,
+                border=border,
+                hides_definition=self.hides_definitions,
+                uses_graphql=bool(self.url) and (self.query_api == "graphql" or not self.server.since("1.38")),
+            )
         return self._contents
 
     def _list(self, tenant: str | None) -> dict[str, Row]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from contextlib import ExitStack
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
@@ -92,6 +93,8 @@ class Run:
         """Return the class as it is, and note what the last write has done to it."""
         contents = self._stage.contents()
         if self._seen is not contents:
+            # A listing has 0 for it, so only the program shows it.
+            self._facts.update(f"negative zero {name}" for name in re.findall(r"'(\w+)': -0\.0\b", self._codes[-1]))
             self._facts.update(f"empty token {name}" for name in with_empty_token(contents))
         if self._seen is not None and self._seen is not contents:
             self._facts.update(f"same tokens {name}" for name in changed_with_same_tokens(self._seen, contents))

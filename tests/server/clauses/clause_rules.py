@@ -3,13 +3,15 @@
 docs/reference/query-rules.md and server-faults.md describe these rules for users.
 """
 
+import json
 from collections import Counter, defaultdict
-from operator import attrgetter
+from functools import partial
 
 import pytest
 
 from tests.server.clauses.clause_table import GROUPS, VECTOR_SEARCHES
 from tests.server.combinations.workbench import check
+from tests.support.real_values import LARGE_INTS, escaped
 
 SECOND_SEARCH_ERRORS = ["the query already has", "only one search", "use with_hybrid", "give one of them"]
 
@@ -141,12 +143,17 @@ def stocks(offers):
     return [offer.stock for offer in offers]
 
 
+def sort_value(name, offer):
+    value = getattr(offer, name)
+    return value.lower() if isinstance(value, str) else value
+
+
 def sorted_by(offers, keys):
     """Sort as the server does: a missing value is the lowest."""
     for name, order in reversed(keys):
         missing = [offer for offer in offers if getattr(offer, name) is None]
         others = [offer for offer in offers if offer not in missing]
-        others.sort(key=attrgetter(name), reverse=order == "desc")
+        others.sort(key=partial(sort_value, name), reverse=order == "desc")
         offers = others + missing if order == "desc" else missing + others
     return offers
 
@@ -257,13 +264,15 @@ def rows_before_jump(distances):
 # Values
 
 
-def check_values(shelf, items, names):
-    """Check properties of typed objects, or of the results of `into`."""
+def check_values(shelf, items, names, *, is_grouped=False):
+    """Check properties of typed objects, or of the results of `into`. Over GraphQL, groups lack large integers."""
     for item in items:
         offer = shelf.offers[item.uuid]
         for name in names:
             if name == "sold_by":
                 check(name, [seller.full_name for seller in item.sold_by], [offer.seller])
+            elif name == "serial" and is_grouped and offer.serial in LARGE_INTS:
+                assert item.serial in (offer.serial, None), f"another serial: {item.serial}"
             else:
                 check(name, getattr(item, name), getattr(offer, name))
 
@@ -280,11 +289,17 @@ def check_additional_values(draft, items):
         if draft.additional == "distance" and draft.vector:
             check("distance", values.distance, pytest.approx(draft.distance(offer), abs=1e-3))
         if draft.has("with_generate") and not draft.has_grouped_task:
-            check("generated text", values.generate.single.split()[:2], ["About", offer.topic_name])
+            start = f"About {offer.topic_name}"
+            check("generated text", values.generate.single[: len(start)], start)
     if draft.has_grouped_task:
         prompt = "".join(item.additional.generate.grouped or "" for item in items if item.additional.generate)
         topics = {draft.shelf.offers[item.uuid].topic_name for item in items}
-        check("sources of the grouped task", {topic for topic in topics if topic in prompt}, topics)
+        check("sources of the grouped task", {topic for topic in topics if is_quoted(topic, prompt)}, topics)
+
+
+def is_quoted(text, prompt):
+    """Return True if the prompt of a grouped task has a text in its JSON."""
+    return f'"{escaped(text)}"' in prompt or json.dumps(text, ensure_ascii=False) in prompt
 
 
 # Aggregates

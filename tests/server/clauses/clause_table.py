@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from functools import partialmethod
 
 from tests.search.modules import embedding
-from tests.server.clauses.offers import SELLERS, SERVER_NAMES, SIZE, TOPICS, VECTOR_NAMES, WORDS, draw_vector
+from tests.server.clauses.offers import SELLERS, SERVER_NAMES, SIZE, VECTOR_NAMES, WORDS, draw_vector
 
 MEDIA_SEARCHES = [f"with_near_{kind}" for kind in ("audio", "depth", "image", "imu", "thermal", "video")]
 VECTOR_SEARCHES = ["with_near_vector", "with_near_object", "with_near_text", *MEDIA_SEARCHES]
@@ -64,7 +64,7 @@ def comparisons(draw, shelf):
     """Return the filters that a boost accepts."""
     model = shelf.model
     number = draw.randrange(SIZE // 2)
-    topic = draw.choice(TOPICS)
+    topic = draw.choice(list(shelf.offers.values())).topic_name
     word = draw.choice(WORDS)
     uuid = draw.choice(list(shelf.offers))
     return [
@@ -83,8 +83,11 @@ def comparisons(draw, shelf):
 def all_filters(draw, shelf):
     model = shelf.model
     uuids = draw.sample(list(shelf.offers), 12)
+    other = shelf.offers[uuids[0]]
     return [
         *comparisons(draw, shelf),
+        Filter(model.made_at <= other.made_at, lambda offer: offer.made_at <= other.made_at),
+        Filter(model.serial >= other.serial, lambda offer: offer.serial >= other.serial),
         Filter(model.headline.like("ti*"), lambda offer: "tide" in offer.headline),
         Filter(model.price.is_null(), lambda offer: offer.price is None),
         Filter(model.tags.contains_any(["red"]), lambda offer: "red" in offer.tags),
@@ -224,7 +227,8 @@ class Draft:
     # Order and groups
 
     def with_sort(self):
-        for name in self.draw.choice([["stock"], ["price"], ["ends_at"], ["topic_name", "stock"]]):
+        with_ties = [["topic_name", "stock"], ["made_at", "stock"], ["serial", "stock"]]
+        for name in self.draw.choice([["stock"], ["price"], ["ends_at"], *with_ties]):
             order = self.draw.choice(["asc", "desc"])
             self.sort_keys.append((name, order))
             key = getattr(self.model, name)

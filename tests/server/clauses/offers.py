@@ -13,12 +13,12 @@ from tests.search import modules
 from tests.support.blocking_facade import blocking_client
 from tests.support.definitions import prop, typed
 from tests.support.expiring_classes import NO_CLEAN_UP
+from tests.support.real_values import DATES, ESCAPED_TEXTS, INTS, NUMBERS, UNESCAPED_TEXTS, is_missorted
 from tests.support.tools import generated_module
 from weaviate.local import serve
 
 SIZE = 30
 WORDS = ["tide", "moon", "salt", "reef", "kelp"]
-TOPICS = ["food", "gear", "maps", "toys"]
 SELLERS = {"ada": UUID(int=1), "bob": UUID(int=2)}
 TENANTS = ["north", "south"]
 VECTOR_NAMES = ["front", "back"]
@@ -30,6 +30,8 @@ SERVER_NAMES = {
     "tags": "tags",
     "is_open": "isOpen",
     "ends_at": "endsAt",
+    "made_at": "madeAt",
+    "serial": "serial",
 }
 """The plain properties, by their Python names."""
 
@@ -60,7 +62,7 @@ LOCAL_MODELS = {
 
 @dataclass
 class Offer:
-    """A stored object. No two have the same stock, price, date or length of the headline, so that nothing ties."""
+    """A stored object. No two have the same stock, price, end or length of the headline, so that these never tie."""
 
     uuid: UUID
     headline: str
@@ -70,6 +72,8 @@ class Offer:
     tags: list
     is_open: bool
     ends_at: datetime
+    made_at: datetime
+    serial: int
     seller: str
     vectors: dict
     """The vectors by name. An unnamed vector has the key None."""
@@ -140,6 +144,7 @@ def definition_of(name, providers):
         "properties": [
             prop("topicName", "text", tokenization="field"),
             *typed(title="text", itemCount="int", price="number", tags="text[]", isOpen="boolean", endsAt="date"),
+            *typed(madeAt="date", serial="int"),
             prop("soldBy", "TenantSeller" if name == "TenantOffer" else "Seller"),
         ],
         **LAYOUTS[name],
@@ -174,19 +179,31 @@ def fill(client, models, draw):
 def draw_offers(draw, uuids, vector_names):
     stocks = draw.sample(range(SIZE), SIZE)
     minutes = draw.sample(range(10_000), SIZE)
+    prices = draw.sample(NUMBERS + [draw.uniform(1, 99) for _ in range(SIZE)], SIZE)
+    topics = draw_topics(draw)
     for number, uuid in enumerate(uuids):
         yield Offer(
             uuid=uuid,
             headline=" ".join(draw.sample(WORDS, 3) + ["pad"] * number),
-            topic_name=draw.choice(TOPICS),
+            topic_name=draw.choice(topics),
             stock=stocks[number],
-            price=None if number == 3 else draw.uniform(1, 99),
+            price=None if number == 3 else prices[number],
             tags=draw.sample(["red", "blue", "green"], draw.randint(1, 2)),
             is_open=draw.random() < 0.6,
             ends_at=datetime(2100, 1, 1, tzinfo=UTC) + timedelta(minutes=minutes[number]),
+            made_at=datetime.fromisoformat(draw.choice(DATES)),
+            serial=draw.choice(INTS),
             seller=draw.choice(list(SELLERS)),
             vectors={name: draw_vector(draw) for name in vector_names},
         )
+
+
+def draw_topics(draw):
+    """Return four texts that the server sorts rightly, although it escapes two. `explore` sorts the other sets."""
+    while True:
+        topics = draw.sample(ESCAPED_TEXTS, 2) + draw.sample(UNESCAPED_TEXTS, 2)
+        if not is_missorted(topics):
+            return topics
 
 
 def draw_vector(draw):

@@ -153,7 +153,7 @@ class GetTrial(Trial):
     def check_results(self, items, names):
         self.stop_if_announced()
         self.check_uuids(item.uuid for item in items)
-        rules.check_values(self.shelf, items, names)
+        rules.check_values(self.shelf, items, names, is_grouped=bool(self.draft.group))
 
     def check_objects(self, items):
         self.check_results(items, self.selected_names)
@@ -169,7 +169,7 @@ class GetTrial(Trial):
         if item is not None:
             candidates = self.rows_of_do[:1] if rules.is_ordered(self.draft) else rules.matches(self.draft)
             assert self.shelf.offers[item.uuid] in candidates, "not the first row of do()"
-            rules.check_values(self.shelf, [item], self.selected_names)
+            rules.check_values(self.shelf, [item], self.selected_names, is_grouped=bool(self.draft.group))
 
     def count(self):
         total = self.query().count()

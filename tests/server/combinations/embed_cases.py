@@ -6,6 +6,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 
 from tests.support.definitions import typed
+from tests.support.real_values import TEXTS, in_turn
 from tests.unit.files.inputs import written
 
 _PROPERTIES = typed(key="text", text="text", head="text", pages="int")
@@ -78,7 +79,7 @@ class Case:
         def text(name, number):
             if number and draw.random() < blank:
                 return draw.choice([None, "", " "])
-            return f"{name} é {number}{REJECTED if draw.random() < rejected else ''}"
+            return f"{name} {in_turn(TEXTS, number)} {number}{REJECTED if draw.random() < rejected else ''}"
 
         rows = []
         for number in range(self.size):

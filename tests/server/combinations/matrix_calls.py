@@ -268,7 +268,7 @@ def _vector_of_rows(scene, numbers):
         return value_of(row, "title")
 
     def vectors_of(title):
-        return scene.new_vectors(int(title.removeprefix("new ")))
+        return scene.new_vectors(int(title.split()[-1]))
 
     def embed(name, text):
         return Embed(lambda titles: [vectors_of(title)[name] for title in titles], text, batch_size=2)

@@ -1,6 +1,7 @@
 """The classes of the matrix, their stored objects, and the containers in which a call gets its objects."""
 
 import dataclasses
+import random
 from functools import cache
 from itertools import chain
 from typing import Any, NamedTuple
@@ -11,6 +12,7 @@ import pydantic
 
 from tests.server.text_model import MODULE, vector_of
 from tests.support.definitions import typed
+from tests.support.real_values import TEXTS, in_turn
 from weaviate.util import generate_uuid5
 
 _OWN = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
@@ -48,6 +50,7 @@ class Data:
 
     def __init__(self, cell):
         self.cell = cell
+        self.texts = random.Random(repr(cell)).choices(TEXTS, k=len(NUMBERS))
         self.kind = next((kind for kind in _VECTOR_SETTINGS if kind.lower() in cell.vector), "Plain")
         self.tenants = [None] if cell.tenant == "none" else ["north", "south"]
         self.tenant = self.tenants[0]
@@ -60,7 +63,8 @@ class Data:
         return generate_uuid5(f"k{number}", "Other" if is_other else self.class_name)
 
     def old(self, number, tenant):
-        values = {"sku": f"k{number}", "title": TITLES[number], "note": "old", "kept": f"{tenant} {number}"}
+        kept = f"{tenant} {number} {random.Random(f'{self.class_name} {number}').choice(TEXTS)}"
+        values = {"sku": f"k{number}", "title": TITLES[number], "note": "old", "kept": kept}
         return Stored(values | {"wordCount": number}, self._vectors(number, 1.0) | self.computed_vectors(values))
 
     def computed_vectors(self, values):
@@ -71,7 +75,7 @@ class Data:
         """Return the values that the program gives an object."""
         if self.cell.state == "only read":
             return {}
-        values = {"title": f"new {number}", "note": "n/a"}
+        values = {"title": f"{in_turn(self.texts, number)} {number}", "note": "n/a"}
         if "column" in self.cell.vector:
             values["embedding"] = [number + 1.0, 2.0]
         if self.cell.option == "drop Python name":

@@ -14,6 +14,7 @@ from uuid import UUID
 import weaviate
 from tests.server.combinations.workbench import check
 from tests.support.definitions import typed
+from tests.support.real_values import TEXTS, in_turn
 
 NAME = "IsolatedCard"
 DEFINITION = {
@@ -74,7 +75,8 @@ class Owner:
         return self.client.data_object
 
     def new_text(self):
-        return f"card {self.tenant} v{next(self.numbers)}"
+        number = next(self.numbers)
+        return f"card {self.tenant} v{number} {in_turn(TEXTS, number)}"
 
     def new_values(self):
         is_null = self.tenant in TENANTS[:2] and self.random.random() < 0.4  # so that the tenants' workarounds differ
