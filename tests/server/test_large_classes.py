@@ -117,6 +117,16 @@ def test_an_iteration_checks_wide_ranges_itself(client, shop):
     assert [each["properties"] for each in found] == sorted(expected, key=lambda each: uuid_of(each["n"]))
 
 
+@pytest.mark.only("1.37")
+def test_an_iteration_of_a_wide_range_has_the_integers_beyond_32_bits(client, make_class):
+    name = make_class(prop("n", "int"), prop("size", "int"))
+    write(client, name, [{"n": n, "size": n if n % 100 else 5 * 2**30 + n} for n in range(SIZE)])
+
+    found = client.data_object.iterate(name, where=where("size", "GreaterThan", 1), batch_size=100)
+
+    assert sorted(each["properties"]["n"] for each in found) == [0, *range(2, SIZE)]
+
+
 @pytest.mark.only(NEWEST)
 def test_the_server_sorts_by_its_index_if_no_value_is_missing(client, shop, caplog):
     caplog.set_level(logging.DEBUG, "weaviate")

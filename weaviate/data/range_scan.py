@@ -15,7 +15,7 @@ from weaviate._core.objects import COMPARISONS, RANGES
 from weaviate._query.conditions import VALUE_KEYS, combined, comparable, order_value, property_of, required_filters
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Callable, Collection, Sequence
 
     from weaviate.types import JsonObject
 
@@ -68,6 +68,11 @@ class RangeScan:
     def matches(self, row: JsonObject) -> bool:
         """Return True if the values of a row satisfy all range conditions, such as `price > 10`."""
         return all(each.matches(row) for each in self.ranges)
+
+    def ints_with_null(self, rows: Collection[JsonObject]) -> list[str]:
+        """Return the int properties of the range conditions that are null in one of these rows."""
+        names = dict.fromkeys(each.name for each in self.ranges if each.data_type == "int")
+        return [name for name in names if any(row.get(name) is None for row in rows)]
 
     def is_cheaper(self, sample: Sequence[JsonObject], share: float, batch_size: int) -> bool:
         """Return True if the scan is estimated to be faster than sending the whole filter to the server.

@@ -183,14 +183,31 @@ def test_an_exact_write_compares_whole_texts(notes, write, given, meant):
     assert write(notes, given, exact=True) == meant
 
 
-@each_write
-def test_an_exact_write_compares_whole_texts_if_the_client_checks_a_wide_range_itself(write, monkeypatch):
+@pytest.fixture
+def _ranges_in_client(monkeypatch):
     monkeypatch.setattr("weaviate.data.object_reader._UUIDS_PER_PAGE", 2)
     monkeypatch.setattr("weaviate.data.range_scan._OBJECT_COST", 0)
     monkeypatch.setattr("weaviate.data.range_scan._REQUEST_COST", 0)
+
+
+@each_write
+@pytest.mark.usefixtures("_ranges_in_client")
+def test_an_exact_write_compares_whole_texts_if_the_client_checks_a_wide_range_itself(write):
     notes = Notes(["sea", "deep sea"] * 3)
 
     assert write(notes, all_of(SEA, LATER), exact=True) == [2, 4]
+
+
+@pytest.mark.usefixtures("_ranges_in_client")
+@pytest.mark.parametrize(
+    ("given", "meant"), [(LATER, [2, 3, 4, 5, 2**40]), (where("n", "LessThan", 4), [-(2**40), 0, 1, 2, 3])]
+)
+def test_an_update_by_a_wide_range_reaches_its_integers_beyond_32_bits(given, meant):
+    notes = Notes(["sea"] * 6)
+    notes.put(2**40, "sea", uid(6))
+    notes.put(-(2**40), "sea", uid(7))
+
+    assert notes.update(given) == meant
 
 
 @pytest.mark.usefixtures("_small_pages")

@@ -178,16 +178,17 @@ def _recent_results(query: StagedQuery, class_name: str, tenant: str | None) -> 
     return by_tenant.setdefault(tenant, _LookUpResults({}))
 
 
+def large_ranges(name: str) -> list[JsonObject]:
+    """Return the filters for values above 32 bits, and for values below."""
+    return [condition(name, "GreaterThan", valueInt=_LARGEST), condition(name, "LessThan", valueInt=_SMALLEST)]
+
+
 def _ranges(name: str) -> list[JsonObject]:
     """Return the filters for values above 32 bits, for values below, and for all that are not below.
 
     They are separate, because the server stops reading a single range at the limit, but reads all matches of an Or.
     """
-    return [
-        condition(name, "GreaterThan", valueInt=_LARGEST),
-        condition(name, "LessThan", valueInt=_SMALLEST),
-        condition(name, "GreaterThanEqual", valueInt=_SMALLEST),
-    ]
+    return [*large_ranges(name), condition(name, "GreaterThanEqual", valueInt=_SMALLEST)]
 
 
 def _values_by_ranges(above: Reply, below: Reply, others: Reply) -> Values:
