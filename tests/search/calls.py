@@ -100,11 +100,11 @@ class Call:
     def _is_same(self, name: str, value: Any, stored: Any, contents: Contents) -> bool:
         """Return True if a result has the stored value. A typed object spells a date in its own way."""
         if value is None and stored in LARGE_INTS:
-            return self._may_lack_large_ints(name, contents)
+            return self._may_lack_large_ints(contents)
         item = contents.properties.get(name, {}) if self.way == "typed" else {}
         return meaning_of(value, item) == meaning_of(stored, item)
 
-    def _may_lack_large_ints(self, name: str, contents: Contents) -> bool:
+    def _may_lack_large_ints(self, contents: Contents) -> bool:
         return False
 
     def _properties(self, names: Iterable[str]) -> str:
@@ -152,11 +152,18 @@ class Get(Call):
     def wrong_objects(self, result: Any, before: Contents, after: Contents) -> set[str]:
         return set(uuids_of(result)) ^ self.matches(before).keys()
 
-    def _may_lack_large_ints(self, name: str, contents: Contents) -> bool:
+    def _may_lack_large_ints(self, contents: Contents) -> bool:
         """GraphQL returns null for them, and only a typed query has a workaround."""
-        return self.way == "plain" or (contents.uses_graphql and self.way != "typed")
+        is_repaired = self.way == "typed" and contents.repairs_large_ints
+        return self.way == "plain" or (contents.uses_graphql and not is_repaired)
 
     def _rows_problem(self, result: list[Row], contents: Contents) -> str | None:
+        problem = self._other_row(result, contents)
+        if problem and not self._other_row(result, replace(contents, repairs_large_ints=False)):
+            return "has None for large integers"
+        return problem
+
+    def _other_row(self, result: list[Row], contents: Contents) -> str | None:
         for row in result:
             key = row["_additional"]["id"]
             stored = contents.rows.get(key, {})

@@ -35,6 +35,7 @@ class Circumstances:
     * "was empty NAME" after an update has changed an empty text
     * "empty token NAME" after a searchable text with the tokenization `field` was empty
     * "deleted NAME" after an object with a value was deleted
+    * "first large NAME" after a property with only small integers got one beyond 32 bits
     * "negative zero NAME" after -0.0 was written
     * "old versions" after an object was deleted or moved to another place, which gives it a new document id
     """
@@ -387,6 +388,26 @@ KNOWN_FAULTS = [
         "the indexes have -0.0 as the lowest number",
         lambda given, server: not server.since("1.38") and given.reads_negative_zero(),
         outcomes=("wrong, as plain is", "wrong write, as plain is"),
+    ),
+    KnownFault(
+        "negative zero in a sort",
+        "the same. A sort of the objects takes it for 0, so each request of a workaround may have it at another place",
+        lambda given, server: not server.since("1.38") and given.any_is("negative zero", given.sorted_by()),
+        outcomes=("wrong in another way than plain",),
+    ),
+    KnownFault(
+        "large integers with uuids in upper case",
+        "LARGE_INTS: the workaround finds such an object once for each write, and keeps None",
+        lambda given, _: "upper case" in given.facts,
+        outcomes=("worse than plain", "wrong in another way than plain"),
+        symptom="the call has None for large integers",
+    ),
+    KnownFault(
+        "the first large integer of a property",
+        "LARGE_INTS: the client trusts for a minute that a property has only small values",
+        lambda given, _: given.any_is("first large", set(given.call.returned)),
+        outcomes=("worse than plain", "wrong in another way than plain", "old client differs"),
+        symptom="the call has None for large integers",
     ),
 ]
 """Wrong answers that the client neither repairs nor warns of. Keep each as narrow as its reason."""

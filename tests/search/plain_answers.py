@@ -13,7 +13,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from tests.search.drawn_classes import PAST, TIMESTAMPS, hiding_date
-from tests.support.real_values import escaped
+from tests.support.real_values import LARGE_INTS, escaped
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -51,6 +51,8 @@ class Contents:
     """True if the client may not read the class. It then hides no object by itself, as for a call by name."""
     uses_graphql: bool = True
     """False if the client sends the drawn queries as search messages."""
+    repairs_large_ints: bool = True
+    """False if a typed query over GraphQL may have None for an integer beyond 32 bits, as other queries do."""
     sorts_escaped: bool = False
     """True if sorts compare the escaped form of texts. Like `misjudged`, it lets a check follow the server."""
 
@@ -171,6 +173,11 @@ def with_empty_token(contents: Contents) -> Iterator[str]:
     for name, item in contents.properties.items():
         if item.get("indexSearchable") and any("" in terms_of(row.get(name), item) for row in contents.rows.values()):
             yield name
+
+
+def with_large_ints(contents: Contents) -> set[str]:
+    """Return the properties that have an integer beyond 32 bits."""
+    return {name for row in contents.rows.values() for name, value in row.items() if value in LARGE_INTS}
 
 
 def changed_with_same_tokens(before: Contents, after: Contents) -> Iterator[str]:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from tests.search.calls import STILL_ESCAPED, Get, uuids_of
 from tests.search.plain_answers import numbers_of, set_problem
-from tests.support.real_values import escaped
+from tests.support.real_values import LARGE_INTS, escaped
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -186,7 +186,7 @@ class Groups(SearchCall):
             query += f".with_offset({self.offset})"
         return f"{self._start(contents)}result = [row['_additional']['group'] for row in {self.way}(client, {query})]"
 
-    def _may_lack_large_ints(self, name: str, contents: Contents) -> bool:
+    def _may_lack_large_ints(self, contents: Contents) -> bool:
         """The hits of a typed query have no workaround either."""
         return self.way == "plain" or contents.uses_graphql
 
@@ -195,7 +195,10 @@ class Groups(SearchCall):
 
     def _grouped(self, uuids: Any, contents: Contents) -> list[str]:
         """Return the uuids without those of the objects that need no group."""
-        return [key for key in uuids if key not in contents.rows or contents.rows[key].get(self.group, "") != ""]
+        # The client forms the groups of a keyword or hybrid search from rows, in which GraphQL has no large integers.
+        unseen = LARGE_INTS if contents.uses_graphql and not self._is_grouped_by_server(contents) else []
+        rows = contents.rows
+        return [key for key in uuids if key not in rows or rows[key].get(self.group, "") not in ["", *unseen]]
 
     def _found(self, result: Any, contents: Contents) -> list[str]:
         return self._grouped(uuids_of([hit for group in result for hit in group["hits"]]), contents)
@@ -213,7 +216,7 @@ class Groups(SearchCall):
         values = {key: contents.rows[key][self.group] for key in wanted}
         required = {values[key] for key in values.keys() - self.optional(contents)}
         skipped = required - {values.get(key) for key in self._found(result, contents)}
-        if self.search.kind != "near_vector" or len(skipped) > self.offset:
+        if self.search.kind != "near_vector" or not 0 < len(skipped) <= self.offset:
             return False
         others = [key for key in wanted if values[key] not in skipped]
         return self._groups_problem(result, others, contents) in (None, STILL_ESCAPED)
