@@ -176,7 +176,7 @@ def _grouped(
 class ObjectMetrics:
     """One result of `Aggregate`: a set of objects, whose statistics are computed on request.
 
-    If `exact` is True, date statistics keep their stored time zone. Otherwise they are converted to UTC.
+    If `exact` is True, date statistics keep their stored time zone. Otherwise single dates are converted to UTC.
     """
 
     collection: Collection
@@ -243,7 +243,8 @@ class Statistics:
         else:
             place = {"minimum": 0, "maximum": -1, "median": (len(ordered) - 1) // 2}[name]
             instant, text = ordered[place]
-        return text if self.exact else date_text(instant)
+        # The server reads lists from the objects, and never from the index, which has no time zones.
+        return text if self.exact or data_type_of(self.definition) == "date[]" else date_text(instant)
 
 
 def _mode(values: Sequence[float]) -> float:
