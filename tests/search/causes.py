@@ -374,8 +374,9 @@ KNOWN_FAULTS = [
     ),
     KnownFault(
         "Like across a line break",
-        "the wildcards match no line break, which only a token of `field` can have. Local mode does the same",
+        "the wildcards match no line break, which only a token of `field` can have. In local mode, a prefix does",
         lambda given, _: given.has_token_with_line_break(given.names("Like")),
+        is_noted_locally=False,
     ),
     KnownFault(
         "a write by Not of Like, across a line break",
