@@ -365,6 +365,13 @@ KNOWN_FAULTS = [
         symptom="the call repeats objects.*, with a warning; the plain request",
     ),
     KnownFault(
+        "pages of a class that was created again with several shards",
+        "TIES_OF_SHARDS, PAGE_OF_SHARDS: a read trusts the cached number of shards for a minute",
+        lambda given, _: "recreated" in given.facts and given.is_walk_of_shards(),
+        outcomes=("old client differs",),
+        symptom="the call repeats objects.*; by a new one, it is right",
+    ),
+    KnownFault(
         "a sort of several shards by escaped texts",
         "each shard sorts the escaped texts, and the merge the real ones. For one shard, `blame.py` knows the order",
         lambda given, _: given.merges_missorted_texts(),

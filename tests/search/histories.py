@@ -163,7 +163,7 @@ class History:
         if has_tenants:
             tenants = "other.schema.add_class_tenants(NAME, [weaviate.Tenant('shop'), weaviate.Tenant('neighbor')])"
             template = f"{before}{CREATE}\nTENANT = 'shop'\n{tenants}"
-        self.steps.append(Step(template, deepcopy(self.definition), ("redefined",) if before else ()))
+        self.steps.append(Step(template, deepcopy(self.definition), ("recreated", "redefined") if before else ()))
         if has_tenants:
             self.steps.append(Step("write(other, NAME, 'neighbor', DATA)", self._rows(range(4))))
         self._write(range(self.size))
