@@ -1,6 +1,5 @@
 """The manual's advice works, for bugs and limits of the server that the client leaves alone."""
 
-
 import pytest
 
 import weaviate
@@ -41,18 +40,19 @@ def test_an_object_without_a_vector_can_be_replaced(client, make_class):
     assert stored(client, name)[uid(1)] == {"title": "Bees"}
 
 
-@pytest.mark.only("1.24")
-def test_an_object_that_is_created_again_has_its_new_length(client, make_class):
-    name = make_class(prop("tags", "text[]"), invertedIndexConfig=LENGTHS)
-    fill(client, name, [{"tags": ["sea"]}])
-    client.data_object.update({"tags": ["sea", "moon"]}, name, uid(0))
-    assert matches(client, name, "len(tags)", "Equal", 1) == [uid(0)]
+@pytest.mark.only("1.24", "1.30", "1.37")
+@pytest.mark.parametrize(("data_type", "old", "new"), [("text[]", ["sea"], ["sea", "moon"]), ("text", "", "?")])
+def test_an_object_that_is_created_again_has_its_new_length(client, make_class, back_end, data_type, old, new):
+    name = make_class(prop("value", data_type), invertedIndexConfig=LENGTHS)
+    fill(client, name, [{"value": old}])
+    client.data_object.update({"value": new}, name, uid(0))
+    uuid = uid(1) if back_end.version < "1.37" else uid(0)
 
     client.data_object.delete(uid(0), name)
-    fill(client, name, [{"tags": ["sea", "moon"]}])
+    client.data_object.create({"value": new}, name, uuid, vector=[1, 0])
 
-    assert matches(client, name, "len(tags)", "Equal", 1) == []
-    assert matches(client, name, "len(tags)", "Equal", 2) == [uid(0)]
+    assert matches(client, name, "len(value)", "Equal", len(old)) == []
+    assert matches(client, name, "len(value)", "Equal", len(new)) == [uuid]
 
 
 @pytest.mark.only("1.24")
@@ -131,7 +131,7 @@ def test_a_property_with_a_reserved_suffix_is_copied_after_a_rename(client, name
     fill(client, name, [{"max_temp": 31}])
     copy = ["copy", "--class", name, "--from", weaviate_url, "--to", str(tmp_path / "new.db")]
     assert main(copy) == 1
-    assert "'_temp'" in capsys.readouterr().err
+    assert "max_temp" in capsys.readouterr().err
 
     client.schema.apply({"class": name, "properties": [prop("maxTemp", "int")]}, rename={f"{name}.max_temp": "maxTemp"})
 
