@@ -1,6 +1,8 @@
 """The objects that the queries read, and the writes that change them."""
 
+import io
 import tempfile
+from contextlib import redirect_stderr
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -53,7 +55,7 @@ class Posts(StoredClass):
     def _generate_module(self):
         *targets, own = self.definitions()
         schema = {"classes": [*targets, own | {"class": self.queried_name}]}
-        with tempfile.TemporaryDirectory() as folder:
+        with tempfile.TemporaryDirectory() as folder, redirect_stderr(io.StringIO()):
             return generated_module(Path(folder, "post_models.py"), schema)
 
     @property
