@@ -37,6 +37,8 @@ def read_trials(case, posts):
             yield Trial(failure.__name__, position, outcome, broken)
 
     positions = [1, *quiet.gaps] if case.is_warm else quiet.gaps
+    if not positions:
+        return
     returned = list(posts.originals) if isinstance(case, Total) else [row["number"] for row in quiet.result]
     with weaviate.Client(URL, transport=EventTransport(posts.transport)) as reader:
         for write in posts.writes(returned):

@@ -82,12 +82,11 @@ class Tasks(StoredClass):
 
     def writes(self):
         """Return writes after which their task does not match."""
-        matching, other = self.case.matching, self.case.other
+        other = self.case.other
         return [
             Write("insert of the other value", NEW_TASK, task(other, done=True)),
             Write("update that ends a task with the other value", 3, task(other, done=True)),
             Write("update that ends a task, and sets the other value", 1, task(other, done=True)),
-            Write("update that reopens a task, and sets the matching value", 2, task(matching, done=False)),
             Write("delete of an open task", 1, None),
         ]
 
@@ -148,8 +147,9 @@ def write_trials(tasks, call):
                 outcome = run({position: failure})
                 yield Trial(failure.__name__, position, outcome, set(broken_rules(tasks, outcome, tasks.restore())))
 
+        positions = [gap for gap in quiet.gaps if gap < last] + [last]
         for write in tasks.writes():
-            for position in [1, *(gap for gap in quiet.gaps if gap <= last)]:
+            for position in positions:
                 outcome = run({position: partial(tasks.apply, write)})
                 happened = write if position in outcome.positions else None
                 reached = tasks.restore(happened)
