@@ -3,8 +3,9 @@
 import pytest
 
 import weaviate
-from tests.support.definitions import prop, uid
-from tests.support.stand_ins import URL, ScriptedLocalMode, answer
+from tests.support.definitions import prop, stored, uid
+from tests.support.filtered_writes import negated
+from tests.support.stand_ins import URL, DisguisedLocalMode, ScriptedLocalMode, answer
 
 NUMBERS = range(1, 11)
 CIRCLE = {"geoCoordinates": {"latitude": 0, "longitude": 0}, "distance": {"max": 600_000}}
@@ -81,3 +82,49 @@ def test_a_count_reads_the_whole_class_if_its_sample_shows_a_gap(monkeypatch):
     monkeypatch.setattr("weaviate._query.workarounds.geo_gaps.FEW", 3)
 
     assert count(client_that_misses(2, 5)) == 5
+
+
+class OpeningShop(DisguisedLocalMode):
+    """Shop 1 is inside the area, and shop 9 outside. Shop 2 opens inside just before the first delete or dry run."""
+
+    only_forwards = True
+
+    def __init__(self, version):
+        super().__init__()
+        self.version = version
+        self.direct = weaviate.Client(":memory:", transport=self.local)
+        self.direct.schema.create_class({"class": "Shop", "properties": [prop("place", "geoCoordinates")]})
+        self.open(1)
+        self.open(9)
+        self.deletes = 0
+
+    def open(self, number):
+        self.direct.data_object.create({"place": {"latitude": number, "longitude": 0}}, "Shop", uid(number))
+
+    def script(self, request, send):
+        if request.method == "DELETE":
+            if not self.deletes:
+                self.open(2)
+            self.deletes += 1
+        response = super().script(request, send)
+        is_meta = request.target == "/v1/meta"
+        return answer(200, {"version": self.version}, **response.headers) if is_meta else response
+
+
+@pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
+@pytest.mark.parametrize(
+    ("version", "where", "kept", "deletes"),
+    [
+        ("1.39.0", negated(UP_TO_FIVE), [1, 2], 2),
+        ("1.39.0", UP_TO_FIVE, [2, 9], 1),
+        ("1.40.0", negated(UP_TO_FIVE), [1, 2], 1),
+    ],
+    ids=["negated uuids", "only uuids", "no uuids"],
+)
+def test_a_delete_lists_its_matches_first_only_if_it_could_reach_a_new_place_wrongly(version, where, kept, deletes):
+    server = OpeningShop(version)
+
+    server.client(query_api="graphql").batch.delete_objects("Shop", where)
+
+    assert sorted(stored(server.direct, "Shop")) == [uid(number) for number in kept]
+    assert server.deletes == deletes
