@@ -116,9 +116,11 @@ def measure(case, posts, url):
     for _ in range(1 + REPEATS):
         plain = timed(case, posts, url, repairs=False)
         repaired = timed(case, posts, url, repairs=True)
-        print(f"{plain.seconds:7.3f} {repaired.seconds:7.3f}  {label} {repaired.error or ''}", flush=True)
+        print(f"{plain.seconds:7.3f} {repaired.seconds:7.3f}  {label}", flush=True)
         if repaired.seconds - plain.seconds <= MOST_EXTRA_SECONDS:
             break
+    if repaired.error:
+        print(f"    fails {'also without' if plain.error else 'only with'} workarounds: {repaired.error}")
     return Timing(repaired.seconds - plain.seconds, None if plain.error else repaired.error)
 
 

@@ -137,7 +137,7 @@ def write_trials(tasks, call):
     run = partial(attempt, tasks.transport, partial(call, tasks))
     with lowered(NOTHING_IS_FEW if tasks.case.is_large else {}):
         quiet = run()
-        assert not (quiet.error or quiet.warnings), quiet
+        assert not (quiet.error or quiet.result or quiet.warnings), quiet
         assert tasks.restore() == tasks.matches()
 
         # Once an update has sent its first change, it has chosen its objects.
