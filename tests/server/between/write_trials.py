@@ -61,9 +61,9 @@ class Tasks(StoredClass):
         return without_value if self.case.is_added_later else set()
 
     def _store_original(self, number):
-        """Give a task the matching value first, which a stale index then keeps."""
+        """Give a task the matching value first, which a stale index then keeps. A task without a value never had one."""
         values = self.originals[number]
-        if values["value"] != self.case.matching:
+        if values["value"] not in (self.case.matching, None):
             self.store(number, values | {"value": self.case.matching})
         self.store(number, values)
 
