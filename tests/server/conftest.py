@@ -7,6 +7,7 @@ not collected for them. The mark `not_on` names those with a known gap, and the 
 
 `client` and `connect` also run on `AsyncClient`, on one real version and one form of local mode, and in the `CENTRAL`
 files with the settings of Weaviate Cloud. The real version for these, and for no GraphQL, is the newest one admitted.
+If that has no binary, 1.39 runs the tests without GraphQL and those with Cloud's settings.
 Where a similar back end has the blocking client, the run on `AsyncClient` is the only one: see `SIMILAR`.
 """
 
@@ -27,7 +28,7 @@ from tests.support import local_mode
 from tests.support.blocking_facade import blocking_client
 from tests.support.definitions import classes_like
 from tests.support.parts import versions_for
-from tests.support.servers import CLOUD, CLOUD_KEY, CLOUD_SETTINGS, NEWEST
+from tests.support.servers import CLOUD, CLOUD_KEY, CLOUD_SETTINGS, NEWEST, NEWEST_CACHED
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.transport import Request
 
@@ -35,7 +36,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
     from pathlib import Path
 
-    from tests.support.servers import ServerFactory
+    from tests.support.servers import NEWEST_CACHED, ServerFactory
     from weaviate.connect.transport import Deadline, Response
 
 
@@ -115,13 +116,14 @@ def back_ends_for(metafunc: pytest.Metafunc) -> Iterator[str]:
     versions = versions_for(test)
     is_long = test.get_closest_marker("stress") or hasattr(metafunc.function, "hypothesis")
     yield from (each for each in versions if not (is_long and each == "1.39" and NEWEST in versions))
+    if with_messages := [each for each in versions if "1.39" <= each <= NEWEST_CACHED]:
+        yield f"{with_messages[-1]}_without_graphql"
     if versions and versions[-1] >= "1.39":
-        yield f"{versions[-1]}_without_graphql"
         yield from [f"{versions[-1]}_asyncio"] * has_client
     is_central = (
         test.path.name in CENTRAL and has_client and "url_with" not in metafunc.fixturenames
     )  # which has no key
-    if NEWEST in versions and is_central and not is_long:
+    if NEWEST in versions and NEWEST_CACHED in versions and is_central and not is_long:
         yield CLOUD
     if local_mode.VERSION in versions:
         yield from local_mode.BACK_ENDS

@@ -7,7 +7,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.support.servers import NEWEST
+from tests.support.servers import NEWEST_CACHED
 from tests.support.stand_ins import answer, serving
 from weaviate._server import error_texts
 from weaviate._server.error_texts import LONG_WAITS, SHORT_WAITS
@@ -212,13 +212,14 @@ MODULES = {
 @pytest.fixture
 def limited(server):
     """A server with the modules, room for two classes, and no GraphQL."""
-    running = server(NEWEST, MODULES)
+    running = server(NEWEST_CACHED, MODULES)
     with api(running, headers={"authorization": "Bearer key", "x-weaviate-cluster-url": running.url}) as http:
         yield http
         for item in http.get("/schema").json()["classes"]:
             http.delete(f"/schema/{item['class']}")
 
 
+@pytest.mark.starts_server(NEWEST_CACHED)
 def test_limits_of_the_server(limited):
     create_class(limited), create_class(limited)
 
@@ -243,6 +244,7 @@ def test_limits_of_the_server(limited):
         ("databricks", 400, {"error_code": "BAD_REQUEST", "message": "the input is too long"}, 0),
     ],
 )
+@pytest.mark.starts_server(NEWEST_CACHED)
 def test_errors_of_providers(limited, module, status, body, waits):
     refusal = answer(status, body.encode() if isinstance(body, str) else body)
 

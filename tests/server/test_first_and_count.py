@@ -8,7 +8,7 @@ import pytest
 import weaviate
 from tests.support import expiring_classes
 from tests.support.definitions import prop, uid
-from tests.support.servers import NEWEST
+from tests.support.servers import NEWEST, WITHOUT_GRAPHQL
 from weaviate.exceptions import QueryValueError
 
 SIZE = 180
@@ -32,7 +32,7 @@ UNCOUNTABLE = ["hybrid", "vector", "autocut"]
 
 pytestmark = pytest.mark.not_for(
     "1.30",
-    f"{NEWEST}_without_graphql",
+    WITHOUT_GRAPHQL,
     "file",
     "reopened",
     "http",

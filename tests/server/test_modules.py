@@ -13,7 +13,7 @@ import pytest
 import weaviate
 from tests.search import modules
 from tests.search.comparison import difference
-from tests.support.servers import NEWEST
+from tests.support.servers import NEWEST, NEWEST_CACHED
 from weaviate._core.arguments import release_numbers
 from weaviate._core.server_faults import REFERENCE_AFTER_MODULE
 from weaviate.connect.encoding import ServerUrl
@@ -22,7 +22,13 @@ from weaviate.gateway import Gateway
 
 OBJECTS = 260
 RERANK = 'rerank(property: "title", query: "tides") { score }'
-WAYS = ["1.30", *(NEWEST + way for way in ("", " by GraphQL", " without GraphQL", " without GraphQL by the gateway"))]
+WAYS = [
+    "1.30",
+    NEWEST,
+    f"{NEWEST} by GraphQL",
+    f"{NEWEST_CACHED} without GraphQL",
+    f"{NEWEST_CACHED} without GraphQL by the gateway",
+]
 
 
 def uuid(number):
@@ -131,7 +137,7 @@ def world(request, server, providers):
     settings = modules.environment(address)
     url = reference = fill(server(way[:4], settings).url, address)
     if "without" in way:
-        url = fill(server(NEWEST, settings | {"DISABLE_GRAPHQL": "true"}).url, address)
+        url = fill(server(way[:4], settings | {"DISABLE_GRAPHQL": "true"}).url, address)
     config = weaviate.Config(query_api="graphql" if "by GraphQL" in way else "auto")
     transport = ThroughGateway(url) if "gateway" in way else None
     with (

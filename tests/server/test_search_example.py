@@ -18,7 +18,7 @@ from fastapi.testclient import TestClient
 import weaviate
 from examples.search_service import sync
 from examples.search_service.service import DEPTH, app
-from tests.support.servers import NEWEST
+from tests.support.servers import NEWEST, WITHOUT_GRAPHQL
 from tests.support.stand_ins import answer, serving
 from weaviate.local import HashingVectorizer, serve
 
@@ -57,7 +57,7 @@ def provider():
     return Provider()
 
 
-REAL = [pytest.param(name, marks=pytest.mark.starts_server(NEWEST)) for name in (NEWEST, f"{NEWEST}_without_graphql")]
+REAL = [pytest.param(name, marks=pytest.mark.starts_server(name[:4])) for name in (NEWEST, WITHOUT_GRAPHQL)]
 
 
 @pytest.fixture(scope="module", params=[pytest.param("local_mode", marks=pytest.mark.stress), *REAL])
@@ -68,9 +68,9 @@ def client(request, provider):
         if request.param == "local_mode":
             url = stack.enter_context(serve(vectorizer=provider.embed, grpc_port=None)).url
         else:
-            no_graphql = json.dumps(request.param != NEWEST)
+            no_graphql = json.dumps(request.param == WITHOUT_GRAPHQL)
             server = request.getfixturevalue("server")
-            url = server(NEWEST, {"ENABLE_MODULES": "text2vec-ollama", "DISABLE_GRAPHQL": no_graphql}).url
+            url = server(request.param[:4], {"ENABLE_MODULES": "text2vec-ollama", "DISABLE_GRAPHQL": no_graphql}).url
             address = stack.enter_context(serving(provider.respond))
             vectorizer = {"text2vec-ollama": {"apiEndpoint": address, "properties": ["title", "body"]}}
             definition["vectorConfig"]["meaning"]["vectorizer"] = vectorizer

@@ -25,11 +25,14 @@ _MINORS = [int(match[1]) for name in _CACHED if (match := re.match(r"weaviate-v1
 NEWEST = f"1.{max([40, *_MINORS])}"
 """The newest version in the cache, at least 1.40. Tests that need just one real server take it."""
 
+NEWEST_CACHED = f"1.{max([39, *_MINORS])}"
+"""`NEWEST`, or 1.39 if that has no binary. The tests without GraphQL take it, so that they run in both cases."""
+
 VERSIONS = ("1.24", "1.30", "1.37", "1.39", NEWEST)
-WITHOUT_GRAPHQL = f"{NEWEST}_without_graphql"
+WITHOUT_GRAPHQL = f"{NEWEST_CACHED}_without_graphql"
 """The name of the back end for tests that is a server with GraphQL turned off."""
 
-CLOUD = f"{NEWEST}_cloud"
+CLOUD = f"{NEWEST_CACHED}_cloud"
 """The name of the back end for tests that has the settings of Weaviate Cloud."""
 
 
