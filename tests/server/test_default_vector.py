@@ -11,9 +11,9 @@ VECTOR = [0.5, 0.25]
 ALL = {"path": ["n"], "operator": "GreaterThan", "valueInt": 0}
 
 
-def vectors(client, *names):
+def vectors(client, *names, index_type="hnsw"):
     """Return the settings of a class with these named vectors. Newer servers choose the index."""
-    index = {"vectorIndexType": "hnsw"} if client.get_meta()["version"] < "1.40" else {}
+    index = {"vectorIndexType": index_type} if client.get_meta()["version"] < "1.40" else {}
     return {"vectorConfig": {name: {"vectorizer": {"none": {}}, **index} for name in names}}
 
 
@@ -96,11 +96,12 @@ def test_a_class_with_further_vectors_has_no_vector(client, make_class):
 
 
 @pytest.mark.not_for("memory", reason="each client has a server of its own")
-def test_a_client_notices_that_another_one_has_replaced_the_class(client, connect, name):
+def test_a_client_notices_that_another_one_has_replaced_the_class(client, connect, name, back_end):
+    named = vectors(client, "default", index_type=back_end.env.get("DEFAULT_VECTOR_INDEX", "hnsw"))
     query, other = client.query.get(name).with_additional("vector"), connect()
     assert rows(query) == [{"_additional": {"vector": VECTOR}}]
 
-    for settings, vector in ({"vectorizer": "none"}, [1, 2]), (vectors(client, "default"), [3, 4]):
+    for settings, vector in ({"vectorizer": "none"}, [1, 2]), (named, [3, 4]):
         other.schema.delete_class(name)
         other.schema.create_class({"class": name, **settings})
         other.data_object.create({}, name, vector=vector)
