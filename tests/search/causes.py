@@ -31,6 +31,7 @@ class Circumstances:
     """Those of `Step.facts`, and these:
 
     * "same tokens NAME" after an update that changed a value, but not its tokens
+    * "resized NAME" after an update that only added or only removed words or items
     * "changed NAME" after a value was replaced or removed
     * "was empty NAME" after an update has changed an empty text
     * "empty token NAME" after a searchable text with the tokenization `field` was empty
@@ -228,6 +229,13 @@ KNOWN_FAULTS = [
             not server.since("1.30") and given.any_is("was empty", given.measured() | given.names("IsNull"))
         ),
         outcomes=("wrong, as plain is", "wrong write, as plain is"),
+    ),
+    KnownFault(
+        "length or null state of a resized value",
+        "before 1.28.5, such an update leaves the old entries in both indexes, or adds no new ones",
+        lambda given, server: (
+            not server.since("1.30") and given.any_is("resized", given.measured() | given.names("IsNull"))
+        ),
     ),
     KnownFault(
         "a write by a stale length",

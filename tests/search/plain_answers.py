@@ -180,16 +180,21 @@ def with_large_ints(contents: Contents) -> set[str]:
     return {name for row in contents.rows.values() for name, value in row.items() if value in LARGE_INTS}
 
 
-def changed_with_same_tokens(before: Contents, after: Contents) -> Iterator[str]:
-    """Yield the properties of which a value has changed while its tokens have not, as from none to "?"."""
+def token_changes(before: Contents, after: Contents) -> Iterator[str]:
+    """Yield "same tokens NAME" and "resized NAME" for the changed values. `Circumstances` explains these facts."""
     for name, item in after.properties.items():
         if item["dataType"] == ["geoCoordinates"]:
             continue
         for key in before.rows.keys() & after.rows.keys():
             old = before.rows[key].get(name)
             new = after.rows[key].get(name)
-            if old != new and set(terms_of(old, item)) == set(terms_of(new, item)):
-                yield name
+            if old == new:
+                continue
+            old_terms, new_terms = set(terms_of(old, item)), set(terms_of(new, item))
+            if old_terms == new_terms:
+                yield f"same tokens {name}"
+            elif None not in (old, new) and (old_terms < new_terms or new_terms < old_terms):
+                yield f"resized {name}"
 
 
 def conditions(where: Row | None) -> Iterator[Row]:

@@ -12,7 +12,7 @@ from tests.search.calls import Call, uuids_of, values_of
 from tests.search.causes import BROKEN_GEO_INDEX, FAILED_INDEX_BUILD, Circumstances, known_fault, suspect
 from tests.search.drawn_classes import LOCAL_VERSION
 from tests.search.histories import CREATE, EXPIRE, FLUSH, RESTART, Step
-from tests.search.plain_answers import Contents, changed_with_same_tokens, numbers_of, with_empty_token, with_large_ints
+from tests.search.plain_answers import Contents, numbers_of, token_changes, with_empty_token, with_large_ints
 from tests.search.stage import Answer, Stage
 from weaviate.exceptions import WeaviateBaseError
 
@@ -97,7 +97,7 @@ class Run:
             self._facts.update(f"negative zero {name}" for name in re.findall(r"'(\w+)': -0\.0\b", self._codes[-1]))
             self._facts.update(f"empty token {name}" for name in with_empty_token(contents))
         if self._seen is not None and self._seen is not contents:
-            self._facts.update(f"same tokens {name}" for name in changed_with_same_tokens(self._seen, contents))
+            self._facts.update(token_changes(self._seen, contents))
             had_values = {name for row in self._seen.rows.values() for name in row}
             only_small = had_values - with_large_ints(self._seen)
             self._facts.update(f"first large {name}" for name in only_small & with_large_ints(contents))
