@@ -1,4 +1,4 @@
-"""Descending sorts and IsNull join several answers. These are the cases in which a simpler way goes wrong."""
+"""Descending sorts, facets and IsNull take several requests. In these cases, a simpler way goes wrong."""
 
 from itertools import count
 from uuid import uuid4
@@ -48,12 +48,13 @@ def name(writer):
 
 def store_ties(writer, name):
     """Store 30 objects with the same instant in two time zones. All but the first have the same number of likes."""
-    properties = typed(n="int", likes="int", day="date")
+    properties = typed(n="int", likes="int", at="int", sent="int", day="date")
     writer.schema.create_class({"class": name, "properties": properties, "multiTenancyConfig": {"enabled": True}})
     writer.schema.add_class_tenants(name, ["a"])
     for n in range(30):
         day = "2024-01-01T00:00:00Z" if n % 3 else "2024-01-01T01:00:00+01:00"
-        writer.data_object.create({"n": n, "likes": 5 if n else 1, "day": day}, name, generate_uuid5(n), tenant="a")
+        values = {"n": n, "likes": 5 if n else 1, "day": day, "at": 2**40, "sent": 2**40 if n else None}
+        writer.data_object.create(values, name, generate_uuid5(n), tenant="a")
     for status in weaviate.TenantActivityStatus.COLD, weaviate.TenantActivityStatus.HOT:
         writer.schema.update_class_tenants(name, [weaviate.Tenant("a", status)])  # on disk, sorts use the index
 
@@ -77,6 +78,30 @@ def test_descending_pages_have_each_tie_once(writer, watched_client, name, key, 
 
     assert sum(second_sorts) == 1
     assert sorted(n for n in found if n) == list(range(1, 30))
+
+
+@pytest.mark.parametrize("keys", [["at"], ["sent", "_id"]])
+def test_descending_pages_by_name_have_each_tied_large_integer_once(writer, name, keys):
+    store_ties(writer, name)
+    query = writer.query.get(name, ["n"]).with_tenant("a").with_sort([{"path": [key], "order": "desc"} for key in keys])
+
+    found = [row["n"] for offset in range(0, 30, 8) for row in rows(query.with_limit(8).with_offset(offset))]
+
+    assert sorted(found) == list(range(30))
+
+
+def test_a_keyword_aggregate_does_not_make_the_next_facets_repeat_their_lookups(writer, watched_client, name):
+    writer.data_object.create({"title": "R&D"}, name)
+    requests = []
+
+    with watched_client(requests.append) as client:
+        facets = client.query.aggregate(name).with_fields("title { topOccurrences { value } }")
+        facets.do()
+        client.query.aggregate(name).with_bm25("R&D").with_meta_count().do()
+        requests.clear()
+
+        assert rows(facets) == [{"title": {"topOccurrences": [{"value": "R&D"}]}}]
+    assert len(requests) == 1
 
 
 def store_one_and_add_property(writer, name, data_type):
