@@ -171,3 +171,11 @@ def test_a_list_that_an_update_has_filled_is_spared(write, given, meant):
         notes.put(number, "sea", owners=owners, indexed=indexed)
 
     assert write(notes, given) == meant
+
+
+@pytest.mark.parametrize("given", [NOT_THREE, negated(where("len(text)", "Equal", 3))])
+def test_a_match_that_gets_another_length_after_the_check_is_spared(given):
+    notes = on_version("1.32.0", *LENGTHS)
+    notes.before_delete_of("len(text)", lambda: notes.put(1, "sea", indexed="sea"))
+
+    assert notes.delete(given) == [3, 4]
