@@ -10,7 +10,7 @@ from tests.search.calls import Get, KeyWalk, OffsetWalk, Page
 from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS
 from tests.search.plain_answers import RANGES, conditions, name_of, terms_of
 from tests.search.search_calls import Groups
-from tests.support.real_values import is_missorted
+from tests.support.real_values import LARGE_INTS, is_missorted
 from weaviate._core.definitions import DEFAULT_RESCORE_LIMIT
 
 if TYPE_CHECKING:
@@ -136,6 +136,15 @@ class Circumstances:
             return False
         ((name, order),) = call.sort
         return order == "desc" and DATA_TYPES.get(name) in NUMERIC
+
+    def descends_to_hidden_ints(self) -> bool:
+        """Return True for untyped descending pages over GraphQL, whose lowest value is an integer beyond 32 bits."""
+        call = self.call
+        if not isinstance(call, OffsetWalk) or len(call.sort) != 1 or call.way == "typed":
+            return False
+        ((name, order),) = call.sort
+        lowest = min((row[name] for row in call.matches(self.contents).values() if name in row), default=None)
+        return order == "desc" and lowest in LARGE_INTS and self.contents.uses_graphql
 
     def is_walk_of_shards(self) -> bool:
         """Return True for sorted or filtered pages with an offset. Pages by key have one if their range includes its bound."""
@@ -417,6 +426,13 @@ KNOWN_FAULTS = [
         lambda given, _: "upper case" in given.facts,
         outcomes=("worse than plain", "wrong in another way than plain"),
         symptom="the call has None for large integers",
+    ),
+    KnownFault(
+        "ties of large integers at the end of a descending sort",
+        "LARGE_INTS: `DescendingSort` takes these nulls from its second answer, which orders ties in another way",
+        lambda given, server: server.since("1.30") and given.descends_to_hidden_ints(),
+        outcomes=("wrong in another way than plain",),
+        symptom="the call repeats objects.*; the plain request lacks objects",
     ),
     KnownFault(
         "the first large integer of a property",
