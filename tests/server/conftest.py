@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
     from pathlib import Path
 
-    from tests.support.servers import NEWEST_CACHED, ServerFactory
+    from tests.support.servers import ServerFactory
     from weaviate.connect.transport import Deadline, Response
 
 

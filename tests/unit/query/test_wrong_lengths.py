@@ -4,6 +4,7 @@ tests/server/test_known_faults.py shows these bugs on real servers. Here, local 
 """
 
 import re
+import warnings
 from email.utils import formatdate
 
 import pytest
@@ -69,7 +70,8 @@ def test_local_mode_spares_a_missing_text_and_deletes_an_expired_match():
     client.data_object.create({"at": "2200-01-01T00:00:00Z"}, "Note")
     expired = client.data_object.create({"text": "sea", "at": "2020-01-01T00:00:00Z"}, "Note")
 
-    result = client.batch.delete_objects("Note", where("len(text)", "NotEqual", 0), output="verbose")
+    with warnings.catch_warnings(action="error"):
+        result = client.batch.delete_objects("Note", where("len(text)", "NotEqual", 0), output="verbose")
 
     assert [each["id"] for each in result["results"]["objects"]] == [expired]
 
@@ -140,7 +142,7 @@ def test_only_an_old_server_lists_the_matches(version, number):
     notes = on_version(version, *LENGTHS[:2])
 
     assert notes.delete(NOT_THREE) == [1]
-    assert len(searches(notes)) == number
+    assert [b"sort" in each.content for each in searches(notes)] == [True] * number  # see `LookUps.all_rows`
 
 
 def test_a_mock_of_an_old_server_gets_no_search():
