@@ -14,7 +14,7 @@ NEEDS_A_CLONE = re.compile(
     r"""
     (?i:\bclone\b) | \bcheckout\b | git\+ | \bscripts/ | SOURCE` | <!--\ index
     | (?:pip\ install|pip\ wheel|uv\ add|poetry\ add) [^`]* [ "] (?:\.|\./beside|\w*SOURCE) (?![\w/])
-    | wheels/weaviate_typed
+    | weaviate_typed\w*-\d
     """,
     re.VERBOSE,
 )
