@@ -22,7 +22,7 @@ from weaviate.local import HashingVectorizer, LocalTransport
 from weaviate.warnings import WeaviateWarning
 
 PAGE = projects.RECIPES / "nightly-sync.md"
-SQLMODEL, DJANGO, VECTORIZER = ("\n".join(code) for _, code in blocks(PAGE, ("python no-run", "json")))
+SQLMODEL, DJANGO, VECTORIZER = ("\n".join(code) for _, code in blocks(PAGE, ("py no-run", "json")))
 
 
 class Row(NamedTuple):
