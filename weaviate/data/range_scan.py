@@ -8,11 +8,13 @@ them in the client.
 from __future__ import annotations
 
 from dataclasses import dataclass
+from math import inf
 from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._core.definitions import data_type_of, has_range_index, properties_by_name
 from weaviate._core.objects import COMPARISONS, RANGES
 from weaviate._query.conditions import VALUE_KEYS, combined, comparable, order_value, property_of, required_filters
+from weaviate._query.workarounds.int_look_ups import LARGEST, SMALLEST, large_ranges
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Sequence
@@ -33,6 +35,9 @@ class _Range(NamedTuple):
     def matches(self, row: JsonObject) -> bool:
         value = order_value(row.get(self.name), self.data_type)
         return value is not None and self.compare(value, self.bound)
+
+    def overlaps(self, lowest: float, highest: float) -> bool:
+        return self.compare(lowest, self.bound) or self.compare(highest, self.bound)
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,6 +78,17 @@ class RangeScan:
         """Return the int properties of the range conditions that are null in one of these rows."""
         names = dict.fromkeys(each.name for each in self.ranges if each.data_type == "int")
         return [name for name in names if any(row.get(name) is None for row in rows)]
+
+    def large_ranges(self, name: str) -> list[JsonObject]:
+        """Return the filters for a property's values above and below 32 bits, unless the conditions exclude them."""
+        above, below = large_ranges(name)
+        ranges = [each for each in self.ranges if each.name == name]
+        filters: list[JsonObject] = []
+        if all(each.overlaps(LARGEST + 1, inf) for each in ranges):
+            filters.append(above)
+        if all(each.overlaps(-inf, SMALLEST - 1) for each in ranges):
+            filters.append(below)
+        return filters
 
     def is_cheaper(self, sample: Sequence[JsonObject], share: float, batch_size: int) -> bool:
         """Return True if the scan is estimated to be faster than sending the whole filter to the server.

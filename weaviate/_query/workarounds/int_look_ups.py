@@ -25,8 +25,8 @@ if TYPE_CHECKING:
 
 REASON = "integers beyond 32 bits"
 
-_SMALLEST = -(2**31)
-_LARGEST = 2**31 - 1
+SMALLEST = -(2**31)
+LARGEST = 2**31 - 1
 
 
 class FilterForbiddenError(Exception):
@@ -148,7 +148,7 @@ class IntLookUps:
 
 def is_large(value: float) -> bool:
     """Return True for a value beyond 32 bits."""
-    return not _SMALLEST <= value <= _LARGEST
+    return not SMALLEST <= value <= LARGEST
 
 
 def count_of(aggregate: JsonObject, name: str) -> int:
@@ -180,7 +180,7 @@ def _recent_results(query: StagedQuery, class_name: str, tenant: str | None) -> 
 
 def large_ranges(name: str) -> list[JsonObject]:
     """Return the filters for values above 32 bits, and for values below."""
-    return [condition(name, "GreaterThan", valueInt=_LARGEST), condition(name, "LessThan", valueInt=_SMALLEST)]
+    return [condition(name, "GreaterThan", valueInt=LARGEST), condition(name, "LessThan", valueInt=SMALLEST)]
 
 
 def _ranges(name: str) -> list[JsonObject]:
@@ -188,7 +188,7 @@ def _ranges(name: str) -> list[JsonObject]:
 
     They are separate, because the server stops reading a single range at the limit, but reads all matches of an Or.
     """
-    return [*large_ranges(name), condition(name, "GreaterThanEqual", valueInt=_SMALLEST)]
+    return [*large_ranges(name), condition(name, "GreaterThanEqual", valueInt=SMALLEST)]
 
 
 def _values_by_ranges(above: Reply, below: Reply, others: Reply) -> Values:
