@@ -6,6 +6,10 @@ They come from the server's OpenAPI document, and describe the results of `schem
 None, which the types don't show.
 """
 
+# Comes first, because its error says what to do if `weaviate_rest` is missing.
+from weaviate import _core  # noqa: F401  # pyright: ignore[reportUnusedImport]
+
+# isort: split
 from weaviate_rest.results import (
     BackupCreateResponse,
     BackupCreateStatusResponse,

@@ -75,7 +75,9 @@ def run_with_only(folders, program):
     return run_python("-I", "-S", "-c", f"import sys; sys.path += {paths}; {program}")
 
 
-@pytest.mark.parametrize("module", ["classes", "client", "local", "exceptions", "schema.types", "cli.command_line"])
+@pytest.mark.parametrize(
+    "module", ["classes", "client", "local", "exceptions", "responses", "schema.types", "cli.command_line"]
+)
 def test_importing_a_module_names_the_cause_even_if_empty_folders_are_left(module, tmp_path):
     for name in "weaviate_rest", "weaviate_codegen":
         (tmp_path / name / "__pycache__").mkdir(parents=True)
