@@ -27,6 +27,7 @@ from weaviate_codegen.cli import main as codegen
 
 import weaviate
 from weaviate.exceptions import UnauthorizedException, WeaviateBaseError
+from weaviate.version import manual_hint
 
 FILES = Path(__file__).resolve().with_name("tour")
 
@@ -69,9 +70,10 @@ CHECKERS = {"ty": ["check", "--output-format", "concise"], "mypy": []}
 
 READ_NEXT = """
 Read next:
-  docs/tutorial.md   typed classes for your own schema
-  docs/guides/queries.md            filters, searches and sorting
-  docs/switching/after-graphql.md             keep your code for weaviate-client 3 running"""
+  tutorial.md                  typed classes for your own schema
+  guides/queries.md            filters, searches and sorting
+  switching/after-graphql.md   keep your code for weaviate-client 3 running
+"""
 
 
 def main() -> None:
@@ -108,6 +110,7 @@ def take_tour(url: str, key_variable: str | None) -> None:
             client.schema.delete_class(definition["class"])
         find_typo(program)
     print(READ_NEXT)
+    print(manual_hint())
 
 
 def connect(url: str, key_variable: str | None) -> weaviate.Client:

@@ -38,7 +38,7 @@ def is_heading(heading, page):
 @pytest.fixture(scope="module")
 def source():
     """The code that writes messages. A string that spans several lines is joined."""
-    paths = [*ROOT.glob("weaviate/**/*.py"), *ROOT.glob("codegen/**/*.py"), ROOT / "examples" / "quickstart.py"]
+    paths = [*ROOT.glob("weaviate/**/*.py"), *ROOT.glob("codegen/**/*.py")]
     return BETWEEN_STRING_PARTS.sub("", "".join(path.read_text("utf-8") for path in paths))
 
 

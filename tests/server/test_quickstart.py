@@ -1,6 +1,7 @@
 """The quickstart and the README run the same on every back end."""
 
 import re
+from pathlib import Path
 
 import pytest
 
@@ -52,6 +53,13 @@ def test_a_type_checker_finds_the_typo_of_the_tour_and_nothing_else(told_in_memo
 
     assert error.startswith("tour.py:")
     assert "titel" in error
+
+
+def test_the_tour_ends_with_pages_of_the_manual_and_their_folder(told_in_memory):
+    ending = told_in_memory.split("Read next:")[1]
+    folder = re.search(r"The manual is in (.+) \(", ending)[1]
+
+    assert [Path(folder, page).is_file() for page in re.findall(r"(?m)^  (\S+)", ending)] == [True] * 3
 
 
 def test_the_tour_leaves_a_server_as_it_was():
