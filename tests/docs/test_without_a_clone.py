@@ -18,8 +18,8 @@ NEEDS_A_CLONE = re.compile(
     """,
     re.VERBOSE,
 )
-NO_INSTRUCTION = re.compile(r"<!-- without a clone -->|scripts/bench|scripts/docs")
-"""A mark that readers don't see, and the commands that made our figures and the site."""
+NO_INSTRUCTION = re.compile(r"<!-- without a clone -->|scripts/bench|scripts/docs|Contributors start in a clone.*")
+"""A mark that readers don't see, the commands that made our figures and the site, and a line for contributors."""
 
 
 @pytest.fixture(autouse=True)
@@ -32,6 +32,12 @@ def test_a_page_needs_no_clone(page):
     text = NO_INSTRUCTION.sub("", version.with_install_commands(page.read_text("utf-8")))
 
     assert [line for line in text.splitlines() if NEEDS_A_CLONE.search(line)] == []
+
+
+def test_the_first_screen_keeps_its_two_commands():
+    readme = version.with_install_commands((ROOT / "README.md").read_text("utf-8"))
+
+    assert re.findall(r"scripts/\w+", readme.split("Why choose it")[0]) == ["scripts/quickstart", "scripts/test"]
 
 
 def test_a_page_that_uses_the_examples_says_how_to_get_them():
