@@ -64,6 +64,17 @@ def test_the_hits_can_select_the_reference_that_they_are_grouped_by(client, name
     ]
 
 
+@pytest.mark.parametrize(("tags", "times"), [(["sea", "sea"], 2), (["sea"], 1)])
+def test_an_object_is_a_hit_as_often_as_its_list_has_the_value(client, make_class, tags, times):
+    name = make_class(prop("text", "text"), prop("tags", "text[]"))
+    client.data_object.create({"text": "tides", "tags": tags}, name, uid(0), vector=[1.0, 0.0])
+    query = client.query.get(name, ["text"]).with_near_vector([1.0, 0.0]).with_group_by(["tags"], 3, 5)
+
+    [group] = groups(query.with_additional(GROUP))
+
+    assert [hit["_additional"]["id"] for hit in group["hits"]] == [uid(0)] * times
+
+
 def test_a_search_without_matches_has_no_groups_and_no_warning(client, names):
     for by in "document", "source":
         assert (

@@ -1,12 +1,16 @@
 """The manual's advice works, for bugs and limits of the server that the client leaves alone."""
 
+import re
+
+import httpx2
 import pytest
 
 import weaviate
 from tests.support import local_mode
-from tests.support.definitions import prop, rows, stored, uid
+from tests.support.definitions import declare, prop, rows, stored, uid
 from tests.support.pages import blocks
 from tests.support.paths import ROOT
+from tests.support.servers import WITHOUT_GRAPHQL
 from tests.support.tools import generated_module
 from weaviate.cli.command_line import main
 from weaviate.exceptions import UnexpectedStatusCodeException
@@ -109,6 +113,100 @@ def test_with_a_group_for_each_value_of_a_list_no_hit_is_missing(client, make_cl
 
     assert counts(groups=1) == {"b": 1}
     assert counts(groups=2) == {"a": 1, "b": 2}
+
+
+def test_an_instant_is_one_group_and_one_value_if_dates_are_in_utc(client, make_class):
+    noon, noon_in_paris, evening = "2024-03-01T12:00:00Z", "2024-03-01T13:00:00+01:00", "2024-03-01T20:00:00Z"
+    name = make_class(prop("zoned", "date"), prop("utc", "date"))
+    dates = [(noon, noon)] * 2 + [(noon_in_paris, noon)] * 2 + [(evening, evening)] * 3
+    fill(client, name, [{"zoned": zoned, "utc": utc} for zoned, utc in dates])
+
+    def aggregated(key):
+        query = client.query.aggregate(name).with_group_by_filter([key]).with_meta_count()
+        return sorted(row["meta"]["count"] for row in rows(query))
+
+    def searched(key):
+        query = client.query.get(name).with_near_vector({"vector": [1, 0]}).with_group_by([key], 10, 10)
+        return sorted(row["_additional"]["group"]["count"] for row in rows(query.with_additional("group{count}")))
+
+    # Without a filter, the server takes the mode from an index, which has no time zones.
+    every_date = {"path": ["utc"], "operator": "GreaterThanEqual", "valueDate": noon}
+    modes = rows(client.query.aggregate(name).with_where(every_date).with_fields("zoned{mode} utc{mode}"))
+
+    assert aggregated("zoned") == searched("zoned") == [2, 2, 3]
+    assert aggregated("utc") == searched("utc") == [3, 4]
+    assert modes == [{"zoned": {"mode": evening}, "utc": {"mode": noon}}]
+
+
+def test_nested_objects_keep_their_fields_if_none_is_named_beacon(client, make_class):
+    def class_with(field):
+        name = make_class(declare("buoys", "object[]", prop(field, "text"), prop("depth", "int")))
+        fill(client, name, [{"buoys": [{field: "north", "depth": 12}]}])
+        return name
+
+    with_beacon, with_signal = class_with("beacon"), class_with("signal")
+
+    whole = {"buoys": [{"signal": "north", "depth": 12}]}
+    assert client.data_object.get_by_id(uid(0), class_name=with_beacon)["properties"] == {
+        "buoys": [{"beacon": "north"}]
+    }
+    assert client.data_object.get_by_id(uid(0), class_name=with_signal)["properties"] == whole
+    assert rows(client.query.get(with_signal, ["buoys{signal depth}"])) == [whole]
+
+
+class Proxy(httpx2.HTTPTransport):
+    """Can block the requests for class definitions. `has_shard_error` is True once a shard has lacked a null index."""
+
+    only_forwards = True
+    has_shard_error = False
+
+    def __init__(self, *, blocks_schema):
+        super().__init__()
+        self.blocks_schema = blocks_schema
+
+    def handle_request(self, request):
+        if self.blocks_schema and request.url.path.startswith("/v1/schema"):
+            return httpx2.Response(403)
+        response = super().handle_request(request)
+        self.has_shard_error |= re.search(rb"shard.*indexNullState", response.read()) is not None
+        return response
+
+
+@pytest.mark.since("1.37")
+@pytest.mark.not_for(WITHOUT_GRAPHQL, reason="only GraphQL returns null for a large integer")
+@pytest.mark.parametrize(("blocks_schema", "nulls"), [(True, [0, 1]), (False, [0])])
+def test_a_large_integer_is_not_null_if_the_class_can_be_read(client, make_class, weaviate_url, blocks_schema, nulls):
+    name = make_class(prop("n", "int"), prop("_at", "int"), invertedIndexConfig={"indexNullState": True})
+    fill(client, name, [{"n": 0}, {"n": 1, "_at": 1_709_251_200_123}, {"n": 2, "_at": 5}])
+    is_null = {"path": ["_at"], "operator": "IsNull", "valueBoolean": True}
+    proxy = Proxy(blocks_schema=blocks_schema)
+
+    with weaviate.Client(
+        weaviate_url, transport=proxy, additional_config=weaviate.Config(query_api="graphql")
+    ) as reader:
+        found = rows(reader.query.get(name, ["n"]).with_where(is_null))
+
+    assert sorted(row["n"] for row in found) == nulls
+
+
+@pytest.mark.since("1.37")
+@pytest.mark.parametrize(
+    ("blocks_schema", "has_null_index", "has_shard_error"),
+    [(True, False, True), (True, True, False), (False, False, False)],
+)
+def test_an_ascending_sort_causes_no_shard_error_if_the_class_can_be_read(
+    client, make_class, weaviate_url, blocks_schema, has_null_index, has_shard_error
+):
+    """A cluster retries the error of a shard on another node for about 8 seconds."""
+    name = make_class(prop("n", "int"), invertedIndexConfig={"indexNullState": has_null_index})
+    fill(client, name, [{"n": 2}, {}, {"n": 1}])
+    proxy = Proxy(blocks_schema=blocks_schema)
+
+    with weaviate.Client(weaviate_url, transport=proxy) as reader:
+        found = rows(reader.query.get(name, ["n"]).with_sort({"path": ["n"], "order": "asc"}))
+
+    assert [row["n"] for row in found] == [None, 1, 2]
+    assert proxy.has_shard_error == has_shard_error
 
 
 @pytest.mark.only("1.24", "1.37")
