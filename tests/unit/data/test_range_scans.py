@@ -116,7 +116,11 @@ def test_an_update_reaches_an_integer_that_becomes_large_after_the_first_lookup(
 
 
 def test_with_a_range_index_the_server_compares_the_values():
-    files = Files(ABOVE, indexRangeFilters=True)
+    files = Files(indexRangeFilters=True)
+    sizes = files.iterate(POSITIVE)
+    first = next(sizes)
 
-    assert sorted(files.iterate(POSITIVE)) == [*SMALL, ABOVE]
+    files.direct.data_object.create({"size": ABOVE}, "File", LAST_UUID)
+
+    assert sorted([first, *sizes]) == [*SMALL, ABOVE]
     assert files.lookups == 0
