@@ -31,7 +31,7 @@ ROOT = Path(__file__).resolve().parents[2]
 _LOCK = "lock.json"
 
 RETAINED: dict[tuple[str, ...], str] = {}
-"""The operations, models and fields that stay in `weaviate_rest`, although the newest server has removed them.
+"""The parts of the REST API that stay in `weaviate_rest`, although the newest server has removed them.
 
 An entry has the keys that lead to the part in an OpenAPI snapshot, and the version of the last snapshot that has it.
 docs/development/changes.md has examples.
@@ -98,20 +98,43 @@ def rest_document(snapshots: Path) -> dict[str, Any]:
     documents = [openapi.load(str(path)) for path in sorted(snapshots.glob("openapi-*.json"), key=_version)]
     if not documents:
         raise CodegenError("there is no openapi-*.json", snapshots)
-    for keys, version in RETAINED.items():
+    for keys, version in sorted(RETAINED.items()):  # a model comes before its fields
         _copy_part(keys, snapshots / f"openapi-{version}.json", documents[-1])
     return openapi.canonical(documents[-1])  # checks the references of the copied parts
 
 
-def _copy_part(keys: Sequence[str], snapshot: Path, target: dict[str, Any]) -> None:
-    part = openapi.load(str(snapshot))
-    for key in keys:
-        if key not in part:
+def _copy_part(keys: Sequence[str], snapshot: Path, target: Any) -> None:
+    """Add a part of an older snapshot to `target`. Never overwrite one, because it may have new fields."""
+    part: Any = openapi.load(str(snapshot))
+    for depth, key in enumerate(keys, start=1):
+        if key not in _by_key(part):
             raise CodegenError(f"RETAINED names {keys}, but the snapshot has no key {key!r} there", snapshot)
-        part = part[key]
-    for key in keys[:-1]:
-        target = target.setdefault(key, {})
-    target[keys[-1]] = part
+        part = _by_key(part)[key]
+        is_last = depth == len(keys)
+        if key not in _by_key(target):
+            _add(target, key, part if is_last else part.__class__())
+        elif is_last:
+            raise CodegenError(f"RETAINED names {keys}, but that part still exists: name only what was removed from it")
+        target = _by_key(target)[key]
+
+
+def _by_key(part: dict[str, Any] | list[Any] | str) -> dict[str, Any]:
+    """Return the children of a part of a snapshot."""
+    if isinstance(part, list):
+        return {_key_of(item): item for item in part}
+    return part if isinstance(part, dict) else {}
+
+
+def _key_of(item: dict[str, Any] | str) -> str:
+    """Return the key of an item in a list: a parameter's name or `$ref`, or an enum's value."""
+    return str(item.get("name") or item.get("$ref")) if isinstance(item, dict) else item
+
+
+def _add(parent: dict[str, Any] | list[Any], key: str, child: object) -> None:
+    if isinstance(parent, list):
+        parent.append(child)
+    else:
+        parent[key] = child
 
 
 def _packages(snapshots: Path) -> dict[str, Files]:

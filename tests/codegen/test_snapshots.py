@@ -20,6 +20,7 @@ NEWEST = [newest_snapshot(kind).name for kind in KINDS]
 @pytest.fixture
 def snapshots(tmp_path, monkeypatch):
     monkeypatch.setattr(repository, "ROOT", tmp_path)
+    monkeypatch.setattr(repository, "RETAINED", {})
     return shutil.copytree(SNAPSHOTS, tmp_path / "codegen" / "snapshots")
 
 
@@ -53,16 +54,17 @@ def test_a_snapshot_that_crashes_the_generator_is_named(snapshots, kind, damage,
 
 @pytest.fixture
 def after_removals(snapshots):
-    """The snapshots, with a newest one that lacks an operation, its model, and a field of another model."""
+    """The snapshots, with a newest one that lacks an operation, its model, another model's field, and a parameter."""
     document = snapshot("1.39")
     del document["paths"]["/meta"]
     del document["components"]["schemas"]["Meta"]
     del document["components"]["schemas"]["Tenant"]["properties"]["activityStatus"]
+    document["paths"]["/replication/replicate/list"]["get"]["parameters"].pop()
     (snapshots / "openapi-1.99.json").write_text(json.dumps(document))
     return snapshots
 
 
-def test_the_example_of_the_guide_retains_an_operation_a_model_and_a_field(after_removals, monkeypatch):
+def test_the_example_of_the_guide_retains_each_kind_of_part(after_removals, monkeypatch):
     examples = blocks(ROOT / "docs" / "development" / "changes.md", ("py",))
     (example,) = [lines for _, lines in examples if lines[0].startswith("RETAINED")]
     names = {}
@@ -74,14 +76,41 @@ def test_the_example_of_the_guide_retains_an_operation_a_model_and_a_field(after
     assert repository.rest_document(after_removals) == snapshot("1.39")
 
 
+def test_a_retained_item_of_a_list_joins_the_new_ones(snapshots, monkeypatch):
+    def parameters(document):
+        return document["paths"]["/objects"]["get"]["parameters"]
+
+    def statuses(document):
+        return document["components"]["schemas"]["Tenant"]["properties"]["activityStatus"]["enum"]
+
+    newest = snapshot("1.39")
+    old_parameter, old_status = parameters(newest).pop(), statuses(newest).pop()
+    parameters(newest).append(new_parameter := {"in": "query", "name": "fresh", "schema": {"type": "string"}})
+    statuses(newest).append("TEPID")
+    (snapshots / "openapi-1.99.json").write_text(json.dumps(newest))
+    retained = {
+        ("paths", "/objects", "get", "parameters", old_parameter["$ref"]): "1.39",
+        ("components", "schemas", "Tenant", "properties", "activityStatus", "enum", old_status): "1.39",
+    }
+    monkeypatch.setattr(repository, "RETAINED", retained)
+
+    merged = repository.rest_document(snapshots)
+
+    assert old_parameter in parameters(merged)
+    assert new_parameter in parameters(merged)
+    assert {old_status, "TEPID"} < set(statuses(merged))
+
+
 @pytest.mark.parametrize(
     ("keys", "message"),
     [
         (("paths", "/meta", "get"), "#/components/schemas/Meta has no target"),
         (("paths", "/mta", "get"), "has no key '/mta' there .*openapi-1.39.json"),
+        (("paths", "/replication/replicate/list", "get", "parameters"), "still exists: name only what was removed"),
+        (("components", "schemas", "Tenant"), "still exists"),
     ],
 )
-def test_an_entry_that_lacks_its_model_or_is_misspelled_is_refused(after_removals, monkeypatch, keys, message):
+def test_an_entry_that_is_incomplete_misspelled_or_too_wide_is_refused(after_removals, monkeypatch, keys, message):
     monkeypatch.setattr(repository, "RETAINED", {keys: "1.39"})
 
     with pytest.raises(CodegenError, match=message):
