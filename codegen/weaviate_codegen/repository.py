@@ -105,36 +105,45 @@ def rest_document(snapshots: Path) -> dict[str, Any]:
 
 def _copy_part(keys: Sequence[str], snapshot: Path, target: Any) -> None:
     """Add a part of an older snapshot to `target`. Never overwrite one, because it may have new fields."""
+    old_parent: Any = None
     part: Any = openapi.load(str(snapshot))
-    for depth, key in enumerate(keys, start=1):
-        if key not in _by_key(part):
-            raise CodegenError(f"RETAINED names {keys}, but the snapshot has no key {key!r} there", snapshot)
-        part = _by_key(part)[key]
-        is_last = depth == len(keys)
-        if key not in _by_key(target):
-            _add(target, key, part if is_last else part.__class__())
-        elif is_last:
-            raise CodegenError(f"RETAINED names {keys}, but that part still exists: name only what was removed from it")
-        target = _by_key(target)[key]
+    for key in keys:
+        children = _by_key(part)
+        if key not in children:
+            choices = f", only {list(children)}" if isinstance(part, list) else ""
+            raise CodegenError(f"RETAINED names {keys}, but the snapshot has no key {key!r} there{choices}", snapshot)
+        old_parent, part = part, children[key]
+
+    for depth, key in enumerate(keys[:-1], start=1):
+        if key in _by_key(target):
+            target = _by_key(target)[key]
+        elif depth == len(keys) - 1:  # a path or a list of parameters is removed with its last item
+            target = _add(target, key, [] if isinstance(old_parent, list) else {})
+        else:
+            raise CodegenError(f"RETAINED names {keys}, but {key!r} was removed as a whole: name {keys[:depth]}")
+    if keys[-1] in _by_key(target):
+        raise CodegenError(f"RETAINED names {keys}, but that part still exists: name only what was removed from it")
+    _add(target, keys[-1], part)
 
 
 def _by_key(part: dict[str, Any] | list[Any] | str) -> dict[str, Any]:
     """Return the children of a part of a snapshot."""
     if isinstance(part, list):
-        return {_key_of(item): item for item in part}
+        return {_key_of(item, position): item for position, item in enumerate(part)}
     return part if isinstance(part, dict) else {}
 
 
-def _key_of(item: dict[str, Any] | str) -> str:
-    """Return the key of an item in a list: a parameter's name or `$ref`, or an enum's value."""
-    return str(item.get("name") or item.get("$ref")) if isinstance(item, dict) else item
+def _key_of(item: dict[str, Any] | str, position: int) -> str:
+    """Return the key of an item in a list: an enum's value, a name or a `$ref`, and otherwise its position."""
+    return str(item.get("name") or item.get("$ref") or position) if isinstance(item, dict) else item
 
 
-def _add(parent: dict[str, Any] | list[Any], key: str, child: object) -> None:
+def _add(parent: dict[str, Any] | list[Any], key: str, child: object) -> object:
     if isinstance(parent, list):
         parent.append(child)
     else:
         parent[key] = child
+    return child
 
 
 def _packages(snapshots: Path) -> dict[str, Files]:

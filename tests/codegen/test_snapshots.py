@@ -76,6 +76,19 @@ def test_the_example_of_the_guide_retains_each_kind_of_part(after_removals, monk
     assert repository.rest_document(after_removals) == snapshot("1.39")
 
 
+@pytest.mark.parametrize(
+    ("model", "field"), [("SearchNearTextRequest", "certainty"), ("ObjectsGetResponse", "deprecations")]
+)
+def test_a_field_inside_all_of_is_retained_by_the_position_of_its_item(snapshots, monkeypatch, model, field):
+    newest = snapshot("1.39")
+    del newest["components"]["schemas"][model]["allOf"][1]["properties"][field]
+    (snapshots / "openapi-1.99.json").write_text(json.dumps(newest))
+    keys = ("components", "schemas", model, "allOf", "1", "properties", field)
+    monkeypatch.setattr(repository, "RETAINED", {keys: "1.39"})
+
+    assert repository.rest_document(snapshots) == snapshot("1.39")
+
+
 def test_a_retained_item_of_a_list_joins_the_new_ones(snapshots, monkeypatch):
     def parameters(document):
         return document["paths"]["/objects"]["get"]["parameters"]
@@ -108,6 +121,8 @@ def test_a_retained_item_of_a_list_joins_the_new_ones(snapshots, monkeypatch):
         (("paths", "/mta", "get"), "has no key '/mta' there .*openapi-1.39.json"),
         (("paths", "/replication/replicate/list", "get", "parameters"), "still exists: name only what was removed"),
         (("components", "schemas", "Tenant"), "still exists"),
+        (("components", "schemas", "Meta", "properties", "version"), "'Meta' was removed as a whole"),
+        (("paths", "/objects", "get", "parameters", "tenant"), "only .*parameters/CommonTenantParameterQuery"),
     ],
 )
 def test_an_entry_that_is_incomplete_misspelled_or_too_wide_is_refused(after_removals, monkeypatch, keys, message):
