@@ -68,6 +68,8 @@ LIST, QUERY = "GET /objects", "Search|POST /graphql"
 DELETION = "BatchDelete|DELETE /batch/objects"
 WRITES = r"Batch\w+|(POST|PUT|PATCH|DELETE) /(objects|batch)(?!/validate).*"
 NODES, READY = "GET /nodes.*", "GET /.well-known/ready"
+SHARDS = "GET /schema/{className}/shards"
+NO_HOST = 'resolve node name "node3" to host'
 
 
 class ClusterNode(ScriptedLocalMode):
@@ -79,6 +81,8 @@ class ClusterNode(ScriptedLocalMode):
     * `lists_lost_nodes` says whether the cluster still reports them, as unavailable.
     * `key` is the name of the client's role in `LACKS`.
     * `is_starting` lets `while_loading` answer first.
+
+    `lose_shard` takes away a shard that has no replica.
     """
 
     nodes, lost, lists_lost_nodes = 3, 0, True
@@ -87,6 +91,7 @@ class ClusterNode(ScriptedLocalMode):
     def __init__(self, majority=None, tenant=None, **options):
         super().__init__(**options)
         self.tenant, self.asked = tenant, []
+        self.away = {}
         self.own = Replica(self.local, tenant)
         self.majority = Replica(majority, tenant) if majority else self.own
 
@@ -97,6 +102,8 @@ class ClusterNode(ScriptedLocalMode):
             return refusal
         if self.is_starting and (early := self.while_loading(request)):
             return early
+        if self.away and (failure := self._without_shard(asked, request)):
+            return failure
         response = send(request) if self.majority is self.own else self._with_stale_replica(asked, request)
         return self._of_all_nodes(response) if asked.is_one_of(NODES) and response.status_code == 200 else response
 
@@ -106,6 +113,36 @@ class ClusterNode(ScriptedLocalMode):
 
     def while_loading(self, request):
         return while_starting(Asked.of(request))
+
+    def lose_shard(self, uuids, refusals=3):
+        """Stop the only node that has these objects. Lists, queries and deletes by a filter silently leave them out.
+
+        Other requests that need the node fail. After `refusals` of them, it is back: only a call that waits sees that.
+        """
+        self.away = {uuid: item for uuid, item in self.own.objects().items() if uuid in uuids}
+        self._refusals_left = refusals
+        for uuid in self.away:
+            self.own.ask("DELETE", f"/objects/{CLASS}/{uuid}")
+
+    def restore_shard(self):
+        while self.away:
+            uuid, (properties, vector) = self.away.popitem()
+            self.own.put(uuid, properties, vector)
+
+    def _without_shard(self, asked, request):
+        names_lost_object = any(uuid in f"{asked.path} {asked.body}" for uuid in self.away)
+        if asked.kind == SHARDS:
+            failure = error(asked, 500, f"shard aBcDeF: {NO_HOST}")
+        elif not names_lost_object or asked.is_one_of(f"{QUERY}|Aggregate|{DELETION}"):
+            return None
+        elif asked.is_one_of("Batch.*|POST /batch/.*"):
+            failure = item_errors(asked, NO_HOST)
+        else:
+            failure = answer(500) if request.method == "HEAD" else error(asked, 500, NO_HOST)
+        self._refusals_left -= 1
+        if not self._refusals_left:
+            self.restore_shard()
+        return failure
 
     def _without_enough_replicas(self, asked):
         level = asked.level or ("QUORUM" if asked.is_one_of(ONE_OBJECT) else "ONE")
@@ -160,7 +197,9 @@ class Replica:
 
     def objects(self):
         """Return the properties and the vector of each object."""
-        found = self.ask("GET", f"/objects?class={CLASS}&include=vector&tenant={self._tenant or ''}")["objects"]
+        found = self.ask("GET", f"/objects?class={CLASS}&include=vector&limit=1000&tenant={self._tenant or ''}")[
+            "objects"
+        ]
         return {each["id"]: (each["properties"], each.get("vector")) for each in found}
 
     def ask(self, method, path, body=None):

@@ -110,15 +110,19 @@ class ScriptedLocalMode:
         """Stay open, because several clients may use it."""
 
 
+def disguised(response: Response) -> Response:
+    """Return a response of local mode with the headers of a real server."""
+    headers = {"content-type": response.headers.get("content-type", ""), "date": formatdate(usegmt=True)}
+    return replace(response, headers=headers)
+
+
 class DisguisedLocalMode(ScriptedLocalMode):
     """Local mode that a client takes for a real server, and not for a mock. It does not merge shards by uuid."""
 
     only_forwards = True
 
     def script(self, request: Request, send: Callable[[Request], Response]) -> Response:
-        response = send(request)
-        headers = {"content-type": response.headers.get("content-type", ""), "date": formatdate(usegmt=True)}
-        return replace(response, headers=headers)
+        return disguised(send(request))
 
     def client(self, **settings: Any) -> weaviate.Client:
         return weaviate.Client(URL, transport=self, additional_config=weaviate.Config(**settings))

@@ -4,9 +4,9 @@ from collections import Counter
 from typing import NamedTuple
 from uuid import UUID
 
-from tests.support.cluster import ALIAS, CLASS, LACKS, READY, Asked, ClusterNode, without_leader
+from tests.support.cluster import ALIAS, CLASS, LACKS, LIST, QUERY, READY, Asked, ClusterNode, without_leader
 from tests.support.definitions import typed
-from tests.support.stand_ins import answer
+from tests.support.stand_ins import answer, disguised
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.local import LocalTransport
 
@@ -26,6 +26,9 @@ FAULTS = {
     "stale": "the node has missed two writes: it lacks the first object, and has a draft of the second",
     "down": "one of the other two nodes is down",
     "election": "the leader has stopped, so the first three requests that need it fail",
+    "shards": "the class has a shard on each of three nodes, and no replicas",
+    "away": "the unreplicated shard of the first object is away, until three requests have failed for that reason",
+    "leaves": "that shard goes away in the middle of the call, just before its first list, query or write",
 }
 RATE_LIMIT = "connection to Cohere failed with status: 429 error: too many requests"
 
@@ -50,9 +53,12 @@ class NodeWithFaults(ClusterNode):
     """The node has no faults but a stale replica until `begin` is called."""
 
     only_forwards = True
+    leaves_at = None
+    """The number of the call's request before which the shard of the first object goes away."""
 
     def __init__(self, conditions, *, has_replicas, restarts_at):
         tenant = TENANT if conditions & {"tenant", "inactive", "own"} else None
+        self._shards = 3 if "shards" in conditions else 1
         if "stale" in conditions:
             majority = LocalTransport(vectorizer=self._embed)
             super().__init__(majority, tenant, vectorizer=lambda texts: list(map(embedding, texts)))
@@ -70,9 +76,12 @@ class NodeWithFaults(ClusterNode):
         self._conditions, self.asked, self.embeddings = conditions, [], 0
         (self.key,) = conditions & LACKS.keys() or [None]
         self.lost = int("down" in conditions)
+        if "away" in conditions:
+            self.leaves_at = 1
 
     def objects(self):
         """Return what the majority has."""
+        self.restore_shard()
         if "inactive" in self._conditions:
             self._set_status("HOT")
         found = {}
@@ -88,6 +97,10 @@ class NodeWithFaults(ClusterNode):
         return "starting" in self._conditions and max(repeats.values()) < 6
 
     def outage(self, asked):
+        if "leaves" in self._conditions and (asked.is_write or asked.is_one_of(f"{LIST}|{QUERY}")):
+            self.leaves_at = self.leaves_at or len(self.asked)
+        if len(self.asked) == self.leaves_at:
+            self.lose_shard({ONE})
         if "restart" in self._conditions and 0 <= len(self.asked) - self._restarts_at < 20:
             refused = WeaviateConnectionError("connection refused")
             refused.sent = False
@@ -104,7 +117,7 @@ class NodeWithFaults(ClusterNode):
         if self.nodes > 1 and response.status_code == 200 and Asked.of(request).kind == "GET /schema/{className}":
             definition = response.json()
             return answer(200, definition | {"replicationConfig": definition["replicationConfig"] | {"factor": 3}})
-        return response
+        return disguised(response) if self._shards > 1 else response  # the client never checks local mode's shards
 
     def _embed(self, texts):
         self.embeddings += 1
@@ -115,6 +128,8 @@ class NodeWithFaults(ClusterNode):
     def _fill(self, replica, objects):
         properties = typed(title="text", number="int", next=CLASS)
         settings = {"vectorizer": "text2vec-cohere", "multiTenancyConfig": {"enabled": bool(self.tenant)}}
+        if self._shards > 1:
+            settings["shardingConfig"] = {"desiredCount": self._shards}
         replica.ask("POST", "/schema", {"class": CLASS, "properties": properties, **settings})
         replica.ask("POST", "/aliases", {"alias": ALIAS, "class": CLASS})
         if self.tenant:
