@@ -59,8 +59,6 @@ def test_the_site_names_the_repository_once_it_has_an_address(monkeypatch, repos
 
     for text in (f"git+{repository}", "requirements.txt", f"Source <{repository}"):
         assert (text in source[0]) == bool(repository)
-    assert (f"]({ADDRESS}/blob/v{version.__version__}/UPGRADING.md)" in source[0]) == bool(repository)
-    assert ("`UPGRADING.md` in the repository" in source[0]) == (not repository)
 
 
 @pytest.fixture(scope="module")

@@ -24,7 +24,7 @@ def build(folder, repository, arguments, *, on_index=False):
     for name in ("beside", "docs", "examples", "scripts"):
         copy_sources(ROOT / name, folder / name)
     (folder / "weaviate").mkdir()
-    texts = ("README.md", "CHANGELOG.md", "UPGRADING.md", "CONTRIBUTING.md", "LICENSE", "NOTICE")
+    texts = ("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "LICENSE", "NOTICE")
     for name in ("pyproject.toml", "weaviate/__init__.py", *texts):
         shutil.copy(ROOT / name, folder / name)
     settings = (ROOT / "weaviate" / "version.py").read_text("utf-8")
@@ -83,18 +83,18 @@ def test_a_published_package_is_installed_by_name_and_links_to_its_site(tmp_path
         f"Source, {repository}",
         f"Issues, {repository}/issues",
         f"Changelog, {repository}/blob/{TAG}/CHANGELOG.md",
-        f"Upgrading, {repository}/blob/{TAG}/UPGRADING.md",
+        f"Upgrading, {repository}/blob/{TAG}/docs/development/upgrading.md",
     ]
 
 
-def test_the_upgrade_notes_are_linked_and_in_the_source_archive_but_not_in_the_wheel(tmp_path):
+def test_the_upgrade_notes_are_linked_and_in_the_source_archive_and_the_wheel(tmp_path):
     metadata = build(tmp_path, ADDRESS, BUILDS["wheel from the source archive"])
 
-    assert f"Upgrading, {ADDRESS}/blob/{TAG}/UPGRADING.md" in metadata.get_all("Project-URL")
+    assert f"Upgrading, {ADDRESS}/blob/{TAG}/docs/development/upgrading.md" in metadata.get_all("Project-URL")
     with tarfile.open(next(tmp_path.glob("dist/*.tar.gz"))) as archive:
-        assert f"weaviate_typed-{__version__}/UPGRADING.md" in archive.getnames()
+        assert f"weaviate_typed-{__version__}/docs/development/upgrading.md" in archive.getnames()
     with zipfile.ZipFile(next(tmp_path.glob("dist/*.whl"))) as wheel:
-        assert [name for name in wheel.namelist() if "upgrading" in name.lower()] == []
+        assert "weaviate/docs/development/upgrading.md" in wheel.namelist()
 
 
 def test_without_an_address_the_description_is_the_readme(tmp_path):

@@ -19,7 +19,7 @@ PROGRAMS = "Programs written against a released version keep working."
 FILES = "What users stored opens in every later version, and reads the same."
 REPAIR = f"""\
 Repair it so that programs for all releases work. If no code can serve them all, add the line to {DECIDED.name}
-with the reason, and the step for users to UPGRADING.md. CONTRIBUTING.md has the rules."""
+with the reason, and the step for users to docs/development/upgrading.md. CONTRIBUTING.md has the rules."""
 MIGRATE = f"""\
 Read the old format too, or migrate it when the file is opened. Only a corrected wrong result may differ: add it to
 {DECIDED.name} with the reason."""

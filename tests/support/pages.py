@@ -8,7 +8,8 @@ from weaviate_codegen.cli import main as codegen
 from tests.support.paths import ROOT
 from weaviate.local import HashingVectorizer, echo_generator, serve, word_reranker
 
-PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted(ROOT.glob("docs/**/*.md"))]
+UPGRADE_NOTES = ROOT / "docs" / "development" / "upgrading.md"
+PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted(set(ROOT.glob("docs/**/*.md")) - {UPGRADE_NOTES})]
 LIBRARY_SCHEMA = ROOT / "docs" / "library.schema.json"
 FENCE = re.compile(r"(`{3,})\s*(.*?)\s*")
 OUTPUT = re.compile(r"\s*print\(.*\)  # (.+)|# (.+)")
