@@ -138,6 +138,7 @@ class CheckedLengths(Workaround):
     lookups of `UnindexedLength` need Not, and would make local mode warn.
     Cost: one search for each condition, which returns the property of the matches.
     Limit: if the first 10,000 matches are right, or the search fails, the condition is sent unchanged. That is logged.
+    If one of them is wrong, all later matches are skipped, with a warning.
     A condition inside an Or is not checked, because another operand may mean the objects that it wrongly matches.
     https://github.com/weaviate/weaviate/blob/v1.30.23/adapters/repos/db/shard_write_inverted.go
     """
