@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 import pytest
 
 import weaviate
-from tests.support import copied_library
+from tests.server import text_model
+from tests.support import copied_library, servers
 from tests.support.servers import NEWEST
 from weaviate.cli.command_line import main
 
@@ -85,3 +86,27 @@ def test_a_target_that_allows_one_vector_index(
         assert [copied["vectorIndexType"], copied["vectorConfig"]["two"]["vectorIndexType"]] == ["hfresh", "hfresh"]
         assert copied["vectorIndexConfig"]["distance"] == "l2-squared"
         assert [item["properties"] for item in client.data_object.iterate("Article")] == [{"title": "Tides"}]
+
+
+@pytest.mark.starts_server("1.39")
+def test_a_class_with_a_vectorizer_returns_from_a_file_if_it_is_created_first(tmp_path: Path) -> None:
+    file = str(tmp_path / "library.db")
+    title = {"name": "title", "dataType": ["text"]}
+    definition = {"class": "Article", "vectorizer": text_model.MODULE, "properties": [title]}
+    with (
+        text_model.serving_model() as settings,
+        servers.temporary("1.39", settings) as server,
+        weaviate.Client(server.url) as client,
+    ):
+        client.schema.create_class(definition)
+        client.data_object.create({"title": "tides"}, "Article")
+        assert main(["copy", "--from", server.url, "--to", file]) == 0
+        client.schema.delete_class("Article")
+        assert main(["copy", "--from", file, "--to", server.url]) == 1
+
+        client.schema.create_class(definition)
+        status = main(["copy", "--from", file, "--to", server.url, "--any-definition"])
+
+        assert status == 0
+        answer = client.query.get("Article", ["title"]).with_near_text("tides").do()
+        assert answer["data"]["Get"]["Article"] == [{"title": "tides"}]

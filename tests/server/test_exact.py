@@ -261,3 +261,18 @@ def test_an_exact_deletion_rejects_the_filters_that_a_plain_one_rejects(client, 
         client.batch.delete_objects(files, text("Equal", "a.pdf", "folder", "source"), exact=True)
 
     assert numbers(client, files) == [0, 1, 2, 3]
+
+
+@pytest.mark.parametrize(
+    ("tokenization", "exact", "left"),
+    [("word", False, {"family"}), ("word", True, {"after-work", "family"}), ("field", False, {"after-work", "family"})],
+)
+def test_a_delete_by_a_tag_compares_words_unless_told_otherwise(client, make_class, tokenization, exact, left):
+    name = make_class({"name": "tags", "dataType": ["text[]"], "tokenization": tokenization})
+    for tag in ("work", "after-work", "family"):
+        client.data_object.create({"tags": [tag]}, name)
+    has_work = {"path": ["tags"], "operator": "ContainsAny", "valueTextArray": ["work"]}
+
+    client.batch.delete_objects(name, has_work, exact=exact)
+
+    assert {item["properties"]["tags"][0] for item in client.data_object.iterate(name)} == left

@@ -1,12 +1,22 @@
 """Remedies that the manual gives for bugs of the server which the client can't correct."""
 
+import random
+import time
+
 import pytest
 
 import weaviate
-from tests.support import local_mode
+from tests.support import local_mode, servers
 from tests.support.definitions import prop, rows_in, uid
 
 pytestmark = pytest.mark.not_for(*local_mode.BACK_ENDS, reason="the bugs are those of real servers")
+
+
+def wait_until(is_done):
+    give_up = time.monotonic() + 120
+    while not is_done():
+        assert time.monotonic() < give_up
+        time.sleep(0.01)
 
 
 def stored_uuids(client, name):
@@ -83,3 +93,65 @@ def test_reading_the_matches_saves_an_object_that_has_got_a_reference(client, ma
 
     assert {row["_additional"]["id"] for row in matches} == {unlinked, linked}
     assert stored_uuids(client, books) == {linked}
+
+
+@pytest.mark.since("1.38")
+def test_a_boosted_hybrid_search_keeps_the_objects_within_its_vector_distance(client, make_class):
+    name = make_class(prop("n", "int"), prop("text", "text"))
+    for n in range(9):
+        client.data_object.create({"n": n, "text": "sea"}, name, vector=[1, 0] if n < 3 else [0, 1])
+    favor_far_objects = {"conditions": [{"propertyValue": {"property": "n"}}], "weight": 1}
+    query = client.query.get(name, ["n"]).with_hybrid("sea", vector=[1, 0], max_vector_distance=0.3)
+
+    rows = rows_in(query.with_boost(favor_far_objects).with_limit(5).do())
+
+    assert [row["n"] for row in rows] == [2, 1, 0]
+
+
+@pytest.mark.only("1.39")
+def test_a_class_takes_writes_once_its_shards_are_compressed_and_ready(client, make_class):
+    name = make_class(prop("n", "int"))
+    draw = random.Random(1)
+    vectors = [[draw.random() for _ in range(16)] for _ in range(500)]
+    client.batch.import_objects([{"n": n} for n in range(500)], name, vector=vectors)
+
+    def is_trained():
+        shards = [shard for node in client.cluster.get_nodes_status(name, "verbose") for shard in node["shards"]]
+        return all(shard["compressed"] and shard["vectorIndexingStatus"] == "READY" for shard in shards)
+
+    client.schema.update_config(name, {"vectorIndexConfig": {"pq": {"enabled": True}}})
+    wait_until(is_trained)
+    uuid = client.data_object.create({"n": 500}, name, vector=vectors[0])
+
+    assert client.data_object.exists(uuid, name)
+
+
+@pytest.mark.starts_server("1.39")
+def test_a_backup_with_a_new_id_succeeds_after_a_restart_during_a_backup():
+    with servers.temporary("1.39") as server, weaviate.Client(server.url) as client:
+        uuid = client.data_object.create({"title": "Tides"}, "Article")
+        client.backup.create("first", "filesystem")
+        server.database.process.kill()
+        server.database.process.wait()
+        server.database.ensure_running()
+
+        client.backup.create("second", "filesystem")
+        wait_until(lambda: client.backup.get_create_status("second", "filesystem")["status"] == "SUCCESS")
+
+        client.schema.delete_class("Article")
+        client.backup.restore("second", "filesystem", wait_for_completion=True)
+        assert stored_uuids(client, "Article") == {uuid}
+
+
+@pytest.mark.starts_server("1.39")
+def test_apply_switches_the_generative_module_where_update_config_fails(providers):
+    settings = {"ENABLE_MODULES": "generative-dummy,generative-mistral"}
+    change = {"moduleConfig": {"generative-mistral": {"baseURL": providers[0]}}}
+    with servers.temporary("1.39", settings) as server, weaviate.Client(server.url) as client:
+        client.schema.create_class({"class": "Article", "moduleConfig": {"generative-dummy": {}}})
+        with pytest.raises(weaviate.UnexpectedStatusCodeException, match="422"):
+            client.schema.update_config("Article", change)
+
+        client.schema.apply({"class": "Article", **change})
+
+        assert list(client.schema.get("Article")["moduleConfig"]) == ["generative-mistral"]
