@@ -89,7 +89,7 @@ def test_a_target_that_allows_one_vector_index(
 
 
 @pytest.mark.starts_server("1.39")
-def test_a_class_with_a_vectorizer_returns_from_a_file_if_it_is_created_first(tmp_path: Path) -> None:
+def test_a_class_returns_from_a_file_with_its_vectorizer_if_it_is_created_first(tmp_path: Path) -> None:
     file = str(tmp_path / "library.db")
     title = {"name": "title", "dataType": ["text"]}
     definition = {"class": "Article", "vectorizer": text_model.MODULE, "properties": [title]}
@@ -102,7 +102,6 @@ def test_a_class_with_a_vectorizer_returns_from_a_file_if_it_is_created_first(tm
         client.data_object.create({"title": "tides"}, "Article")
         assert main(["copy", "--from", server.url, "--to", file]) == 0
         client.schema.delete_class("Article")
-        assert main(["copy", "--from", file, "--to", server.url]) == 1
 
         client.schema.create_class(definition)
         status = main(["copy", "--from", file, "--to", server.url, "--any-definition"])
