@@ -7,8 +7,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 import weaviate
-from tests.server import text_model
-from tests.support import copied_library, servers
+from tests.support import copied_library
 from tests.support.servers import NEWEST
 from weaviate.cli.command_line import main
 
@@ -86,26 +85,3 @@ def test_a_target_that_allows_one_vector_index(
         assert [copied["vectorIndexType"], copied["vectorConfig"]["two"]["vectorIndexType"]] == ["hfresh", "hfresh"]
         assert copied["vectorIndexConfig"]["distance"] == "l2-squared"
         assert [item["properties"] for item in client.data_object.iterate("Article")] == [{"title": "Tides"}]
-
-
-@pytest.mark.starts_server("1.39")
-def test_a_class_returns_from_a_file_with_its_vectorizer_if_it_is_created_first(tmp_path: Path) -> None:
-    file = str(tmp_path / "library.db")
-    title = {"name": "title", "dataType": ["text"]}
-    definition = {"class": "Article", "vectorizer": text_model.MODULE, "properties": [title]}
-    with (
-        text_model.serving_model() as settings,
-        servers.temporary("1.39", settings) as server,
-        weaviate.Client(server.url) as client,
-    ):
-        client.schema.create_class(definition)
-        client.data_object.create({"title": "tides"}, "Article")
-        assert main(["copy", "--from", server.url, "--to", file]) == 0
-        client.schema.delete_class("Article")
-
-        client.schema.create_class(definition)
-        status = main(["copy", "--from", file, "--to", server.url, "--any-definition"])
-
-        assert status == 0
-        answer = client.query.get("Article", ["title"]).with_near_text("tides").do()
-        assert answer["data"]["Get"]["Article"] == [{"title": "tides"}]

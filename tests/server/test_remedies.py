@@ -6,8 +6,10 @@ import time
 import pytest
 
 import weaviate
+from tests.server import text_model
 from tests.support import local_mode, servers
 from tests.support.definitions import prop, rows_in, uid
+from weaviate.cli.command_line import main
 
 pytestmark = pytest.mark.not_for(*local_mode.BACK_ENDS, reason="the bugs are those of real servers")
 
@@ -155,3 +157,26 @@ def test_apply_switches_the_generative_module_where_update_config_fails(provider
         client.schema.apply({"class": "Article", **change})
 
         assert list(client.schema.get("Article")["moduleConfig"]) == ["generative-mistral"]
+
+
+@pytest.mark.starts_server("1.39")
+def test_a_class_returns_from_a_file_with_its_vectorizer_if_it_is_created_first(tmp_path):
+    file = str(tmp_path / "library.db")
+    title = {"name": "title", "dataType": ["text"]}
+    definition = {"class": "Article", "vectorizer": text_model.MODULE, "properties": [title]}
+    with (
+        text_model.serving_model() as settings,
+        servers.temporary("1.39", settings) as server,
+        weaviate.Client(server.url) as client,
+    ):
+        client.schema.create_class(definition)
+        client.data_object.create({"title": "tides"}, "Article")
+        assert main(["copy", "--from", server.url, "--to", file]) == 0
+        client.schema.delete_class("Article")
+
+        client.schema.create_class(definition)
+        status = main(["copy", "--from", file, "--to", server.url, "--any-definition"])
+
+        assert status == 0
+        answer = client.query.get("Article", ["title"]).with_near_text("tides").do()
+        assert answer["data"]["Get"]["Article"] == [{"title": "tides"}]
