@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 import weaviate
+from tests.server.text_model import MODULE, serving_model
 from tests.support import copied_library
 from tests.support.servers import NEWEST
 from weaviate.cli.command_line import main
@@ -64,6 +65,33 @@ def test_hashes_of_blobs_are_not_copied(server: ServerFactory, capsys: pytest.Ca
                 client.schema.delete_class("CopiedCover")
     assert status == 0
     assert "CopiedCover.cover stays empty: the server has only the hashes of these blobs\n" in capsys.readouterr().err
+
+
+@pytest.mark.starts_server("1.39")
+def test_classes_with_a_vectorizer_are_copied_to_a_file_and_back(server: ServerFactory, tmp_path: Path) -> None:
+    """The file lacks the module, so the classes come back with their vectors, but without a vectorizer."""
+    file = str(tmp_path / "copy.db")
+    title = {"name": "title", "dataType": ["text"], "moduleConfig": {MODULE: {"skip": False}}}
+    named = {"text": {"vectorizer": {MODULE: {}}, "vectorIndexType": "hnsw"}}
+    classes = {"Unnamed": {"vectorizer": MODULE}, "Named": {"vectorConfig": named}}
+
+    def contents(client: weaviate.Client) -> list[object]:
+        objects = [item for name in classes for item in client.data_object.iterate(name, include=["vector"])]
+        return [(item["id"], item["properties"], item.get("vector") or item["vectors"]) for item in objects]
+
+    with serving_model() as settings, weaviate.Client(url := server("1.39", settings).url) as client:
+        for name, vectors in classes.items():
+            client.schema.create_class({"class": name, "properties": [title], **vectors})
+            client.data_object.create({"title": "Tides"}, name)
+        before = contents(client)
+        assert main(["copy", "--from", url, "--to", file]) == 0
+        client.schema.delete_all()
+
+        assert main(["copy", "--from", file, "--to", url]) == 0
+        assert main(["copy", "--from", file, "--to", url]) == 0
+
+        assert contents(client) == before
+        assert client.schema.get("Unnamed")["vectorizer"] == "none"
 
 
 def test_a_target_that_allows_one_vector_index(
