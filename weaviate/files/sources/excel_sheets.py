@@ -15,9 +15,10 @@ from weaviate._core.imports import optional_package
 from weaviate.files.import_report import FileError
 from weaviate.files.sources.header_detection import Header, find_header, selects_from
 from weaviate.files.values.cell_formats import TypedCell
+from weaviate.files.values.column_names import listed_names
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Sequence
+    from collections.abc import Iterator, Mapping, Sequence
 
     from weaviate.files.sources.header_detection import Line
 
@@ -148,7 +149,7 @@ def _format_cell(cell: Any) -> str:
 
 
 def find_sheet_header(
-    path: str, name: str, skip_lines: int | None, renamed: Collection[str], columns: Sequence[str] | None
+    path: str, name: str, skip_lines: int | None, renamed: Mapping[str, str | None], columns: Sequence[object] | None
 ) -> Header:
     """Return the header of a sheet.
 
@@ -161,6 +162,6 @@ def find_sheet_header(
             header = find_sheet_header(path, name, skip_lines, renamed, None)
         if header and selects_from(header, columns, renamed):
             return header
-        return Header(skip_lines or 0, list(columns))
+        return Header(skip_lines or 0, listed_names(columns))
     rows = (row for row in sheet_rows(path, name) if row[1] and row[0] > (skip_lines or 0))
     return find_header(list(islice(rows, _SAMPLED_ROWS)), renamed, is_given=skip_lines is not None) or Header(1, [])
