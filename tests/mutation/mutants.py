@@ -12,7 +12,7 @@ import re
 from collections import Counter
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
-from os.path import commonprefix
+from itertools import takewhile
 from pathlib import Path
 from textwrap import indent
 
@@ -134,11 +134,15 @@ def _with_a_part_forgotten(node):
         yield cst.Pass()
 
 
+def _common_start(old, new):
+    return [token for token, _ in takewhile(lambda pair: pair[0] == pair[1], zip(old, new, strict=False))]
+
+
 def _difference(old, new):
     """Show a change with some of its line, as in `if size «< → <=» limit:`."""
     old, new = TOKEN.findall(old), TOKEN.findall(new)
-    before = commonprefix([old, new])
+    before = _common_start(old, new)
     old, new = old[len(before) :], new[len(before) :]
-    after = commonprefix([old[::-1], new[::-1]])[::-1]
+    after = _common_start(old[::-1], new[::-1])[::-1]
     old, new = old[: len(old) - len(after)], new[: len(new) - len(after)]
     return "".join([*before[-10:], "«", *old, " → ", *new, "»", *after[:6]]).strip()
