@@ -27,7 +27,6 @@ GUIDE = "docs/switching/installing-beside.md"
 NEW_NAME = "weaviate_typed"
 OFFICIAL = "# the official client"
 COMMAND = re.compile(r"(?<![\w./-])(?<!from )weaviate(?= (?:check|copy|export|import|schema|switch)\b)")
-INSTALL_BY_NAME = re.compile(r"pip install weaviate-typed(?!-)")
 STORED_TEXT = re.compile(r"\w+_MARK = ")
 RENAMED_FOLDERS = ("weaviate/", "weaviate_codegen/")
 RENAMED_PAGES = (
@@ -130,8 +129,7 @@ class RenamedFiles(BuildHookInterface):
         manual: Path = write_manual(self._folder, rename)
         for pattern in RENAMED_PAGES:
             for page in manual.glob(pattern):
-                text = INSTALL_BY_NAME.sub(r"\g<0>-beside", page.read_text("utf-8"))
-                page.write_bytes(rename(text).encode())
+                page.write_bytes(rename(page.read_text("utf-8")).encode())
         return manual
 
     def finalize(self, *_: object) -> None:

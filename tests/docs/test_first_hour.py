@@ -50,15 +50,13 @@ def test_hints_name_the_easiest_source_that_exists(monkeypatch, repository, on_i
 @pytest.mark.large_package
 def test_the_site_names_the_repository_once_it_has_an_address(monkeypatch, repository):
     monkeypatch.setattr(version, "REPOSITORY", repository)
-    monkeypatch.setattr(version, "ON_INDEX", False)
     for name in ("XDG_CACHE_HOME", "XDG_DATA_HOME"):  # conf.py sets them
         monkeypatch.setenv(name, "")
-    source = ["".join((ROOT / name).read_text() for name in ("README.md", "CHANGELOG.md", "docs/index.md"))]
+    source = [(ROOT / "docs" / "index.md").read_text()]
 
-    runpy.run_path(str(ROOT / "docs" / "conf.py"))["add_addresses"](None, "index", source)
+    runpy.run_path(str(ROOT / "docs" / "conf.py"))["link_repository"](None, "index", source)
 
-    for text in (f"git+{repository}", "requirements.txt", f"Source <{repository}"):
-        assert (text in source[0]) == bool(repository)
+    assert (f"Source <{repository}>" in source[0]) == bool(repository)
 
 
 @pytest.fixture(scope="module")

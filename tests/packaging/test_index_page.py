@@ -48,7 +48,7 @@ def test_each_link_is_absolute_and_leads_to_a_file_of_the_release(tmp_path, argu
     description = metadata.get_payload()
     paths = re.findall(rf"\]\({ADDRESS}/\w+/{TAG}/([^)#]*)", description)
     assert re.findall(r"\]\((?!https://).*?\)", description) == []
-    assert "docs/switching/step-by-step-to-v4.md" in paths
+    assert "docs/installation.md" in paths
     assert [path for path in paths if not (ROOT / path).exists()] == []
     assert f"Source, {ADDRESS}" in metadata.get_all("Project-URL")
     assert f"Documentation, {ADDRESS}/tree/{TAG}/docs" in metadata.get_all("Project-URL")
@@ -62,22 +62,17 @@ def test_pictures_folders_and_sections_have_their_own_addresses(tmp_path):
     assert f"]({ADDRESS}/tree/{TAG}/examples)" in description
     assert f"]({ADDRESS}/blob/{TAG}/README.md#start-a-new-project)" in description
     assert "](https://github.com/weaviate/weaviate)" in description
-    assert 'Without a clone, run `pip install "weaviate-typed' in description
 
 
 @pytest.mark.parametrize(("kind", "package"), [("wheel", "weaviate"), ("beside", "weaviate_typed")])
-def test_a_published_package_is_installed_by_name_and_links_to_its_site(tmp_path, kind, package):
+def test_a_published_package_keeps_the_text_of_its_pages_and_links_to_its_site(tmp_path, kind, package):
     repository = "https://github.com/Team/weaviate-typed"
 
     metadata = build(tmp_path, repository, BUILDS[kind], on_index=True)
 
     with zipfile.ZipFile(next(tmp_path.glob("dist/*.whl"))) as archive:
         installation = archive.read(f"{package}/docs/installation.md").decode()
-        tutorial = archive.read(f"{package}/docs/tutorial.md").decode()
-    assert "pip install weaviate-typed\n" in metadata.get_payload()
-    assert "`pip install weaviate-typed-beside`" in metadata.get_payload()
-    assert f'pip install "{metadata["Name"]}[model,plot]"' in installation
-    assert f"pip install {metadata['Name']} mypy pytest" in tutorial
+    assert installation == (ROOT / "docs" / "installation.md").read_text("utf-8")
     assert metadata.get_all("Project-URL") == [
         "Documentation, https://team.github.io/weaviate-typed/",
         f"Source, {repository}",
