@@ -98,6 +98,7 @@ def test_a_failed_deactivation_is_repeated(users):
     assert statuses(users)["anna"] == "COLD"
 
 
+@pytest.mark.since("1.36")
 @pytest.mark.not_for(*BACK_ENDS, reason="local mode has no job on a schedule")
 @pytest.mark.parametrize("schedule", ["@every 1s"])
 def test_the_job_of_the_server_activates_an_idle_user_who_has_no_expired_memory(users):
