@@ -83,6 +83,33 @@ def test_a_new_class_warns_of_a_time_to_live_that_the_server_drops(call):
         getattr(client.schema, call)(SESSION | EXPIRY)
 
 
+def expiring_by(start):
+    return SESSION | {"objectTtlConfig": {"enabled": True, "deleteOn": start, "defaultTtl": 60}}
+
+
+@pytest.mark.parametrize("call", ["create_class", "ensure", "apply"])
+@pytest.mark.parametrize("version", ["1.35.0", "1.36.23", "1.37.10", "1.38.2"])
+def test_a_new_class_warns_if_an_unchanged_write_would_not_renew_its_objects(version, call):
+    with Server(version).client() as client, pytest.warns(WeaviateWarning, match="does not renew .* of Session"):
+        getattr(client.schema, call)(expiring_by("_lastUpdateTimeUnix"))
+
+
+@pytest.mark.parametrize(
+    ("version", "start"),
+    [
+        ("1.37.11", "_lastUpdateTimeUnix"),
+        ("1.38.3", "_lastUpdateTimeUnix"),
+        ("1.35.0", "_creationTimeUnix"),
+        ("1.35.0", "until"),
+    ],
+)
+def test_other_versions_and_times_get_no_warning_of_unchanged_writes(version, start, recwarn):
+    with Server(version).client() as client:
+        client.schema.create_class(expiring_by(start))
+
+    assert not recwarn
+
+
 def test_an_update_warns_of_a_time_to_live_that_the_server_drops():
     with Server("1.34.20").client() as client:
         client.schema.create_class(SESSION | {"objectTtlConfig": {"enabled": False}})
