@@ -422,3 +422,16 @@ def test_asyncio(tmp_path, caplog):
 
     assert asyncio.run(run())["properties"] == {"sourceId": 7, "count": 5}
     assert "id has no uuids" in caplog.text
+
+
+@pytest.mark.parametrize(
+    "first", ["Waves,4,,sea", "Waves,,,sea", "Waves,-4.5,a,sea", "Waves,?,a,sea", "Waves,Sea,a,sea"]
+)
+def test_the_error_for_a_file_without_a_header_names_the_option_that_reads_it(books, first):
+    path = books.file("books.csv", f"{first}\nSalt,5,b,food\n")
+
+    with pytest.raises(ValueError, match=r"no header.*columns= \(--columns\)"):
+        books.load(path)
+    books.load(path, columns=["title", "price", "shelf", "topic"])
+
+    assert books.column("title") == ["Salt", "Waves"]
