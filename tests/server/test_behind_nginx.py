@@ -1,4 +1,4 @@
-"""A v3 program behind nginx, on a server without GraphQL: the answers and the provider calls that GraphQL has."""
+"""Programs behind a real nginx, which may block messages, and refuses requests above 1 MB."""
 
 import shutil
 import subprocess
@@ -10,6 +10,7 @@ import pytest
 import weaviate
 from tests.search import modules
 from tests.server.rag_program import run
+from tests.support.definitions import stored, typed
 from tests.support.servers import NEWEST_CACHED
 from tests.support.web_servers import free_port
 
@@ -62,3 +63,37 @@ def test_a_v3_program_imports_searches_reranks_and_generates(server, providers, 
     assert "vector lengths don't match" in answers[-1]["errors"][0]["message"]
     assert Counter(calls) == expected_calls
     assert ["errors" in answer for answer in answers] == [False] * (len(answers) - 1) + [True]
+
+
+@pytest.mark.parametrize("query_api", ["auto", "graphql"])
+@pytest.mark.parametrize("spared", ["by an area", "by uuid"])
+@pytest.mark.starts_server("1.39")
+def test_a_write_whose_uuids_exceed_the_default_limit_reaches_exactly_its_matches(server, spared, query_api, tmp_path):
+    basel = {"latitude": 47.56, "longitude": 7.59}
+    uuids = [weaviate.util.generate_uuid5(number) for number in range(8000)]
+    if spared == "by an area":
+        kept = uuids[:20]
+        area = {"geoCoordinates": basel, "distance": {"max": 30_000}}
+        clause = {"path": ["site"], "operator": "WithinGeoRange", "valueGeoRange": area}
+    else:
+        kept = uuids[20:]
+        clause = {"path": ["id"], "operator": "ContainsAny", "valueText": kept}
+    where = {"operator": "Not", "operands": [clause]}
+    rows = [{"id": uuid, "site": basel if number < 20 else None} for number, uuid in enumerate(uuids)]
+    config = weaviate.Config(query_api=query_api)
+
+    with (
+        nginx(server("1.39").url, "", tmp_path) as url,
+        weaviate.Client(url, startup_period=30, additional_config=config) as client,
+    ):
+        client.schema.create_class({"class": "ProxiedDepot", "properties": typed(site="geoCoordinates", note="text")})
+        try:
+            client.batch.import_objects(rows, "ProxiedDepot")
+            update = client.batch.update_objects("ProxiedDepot", {"note": "far"}, where=where, dry_run=True)
+            deletion = client.batch.delete_objects("ProxiedDepot", where)
+            left = stored(client, "ProxiedDepot")
+        finally:
+            client.schema.delete_class("ProxiedDepot")
+
+    assert update.matches == deletion["results"]["successful"] == len(uuids) - len(kept)
+    assert left.keys() == set(kept)

@@ -93,6 +93,20 @@ def with_deleted(answer: JsonObject, number: int, objects: list[JsonObject]) -> 
     return answer | {"results": section(answer, "results") | totals}
 
 
+def joined(answers: list[JsonObject]) -> JsonObject:
+    """Return one response for the parts of a filter. Like the server, it lists no more objects than the limit."""
+    totals: JsonObject = {
+        key: sum(count_of(each, key) for each in answers) for key in ("failed", "matches", "successful")
+    }
+    entries = [item for each in answers for item in objects_of(each)]
+    objects = [item for item in entries if not _is_shard_failure(item)]
+    if limit := max(count_of(each, "limit") for each in answers):
+        totals["limit"] = limit
+        objects = objects[:limit]
+    totals["objects"] = [*objects, *filter(_is_shard_failure, entries)] or None
+    return answers[-1] | {"results": section(answers[-1], "results") | totals}
+
+
 def with_unlisted(answer: JsonObject, preview: JsonObject) -> JsonObject:
     """Return the response with the matches that the dry run `preview` counted but did not list.
 
