@@ -8,16 +8,15 @@ from __future__ import annotations
 
 import math
 import re
-from typing import TYPE_CHECKING, Any, TypeVar, cast
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from weaviate._query.conditions import combined, condition, conditions, listed, no_object, property_of, replaced
-from weaviate.connect.message_api import is_from_message_api
+from weaviate.connect.message_api import exceeds_message_size
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Generator
 
-    from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
 
 Step = TypeVar("Step")
@@ -54,7 +53,7 @@ def needs_parts(where: Any, error: BaseException) -> bool:
     refusal = error if isinstance(error, UnexpectedStatusCodeException) else error.__cause__
     if not (isinstance(refusal, UnexpectedStatusCodeException) and refusal.status_code == 413):
         return False
-    return not is_from_message_api(cast("Response", refusal.response)) and len(_uuids_in(where)) > 1
+    return not exceeds_message_size(refusal.response.text) and len(_uuids_in(where)) > 1
 
 
 def _halves(where: JsonObject) -> list[JsonObject]:

@@ -111,6 +111,11 @@ def with_rest_status(response: Response) -> Response:
     return response
 
 
+def exceeds_message_size(text: str) -> bool:
+    """Return True if the body of an error says that a message or its reply is above the server's own limit."""
+    return any(words.decode() in text for words, _ in _REST_STATUSES[429])
+
+
 def error_of(response: Response) -> Exception:
     """Return the exception to raise for a response of the message API that is not a successful reply.
 

@@ -11,6 +11,7 @@ from weaviate.util import generate_uuid5
 
 UUIDS = sorted(generate_uuid5(number) for number in range(90))
 BASEL = {"latitude": 47.5, "longitude": 7.5}
+LARGE_REPLY = {"code": "resource_exhausted", "message": "trying to send message larger than max (9 vs. 8)"}
 
 
 class Proxy(DisguisedLocalMode):
@@ -113,6 +114,7 @@ def test_a_delete_by_whole_values_is_split_too():
 def test_an_import_still_looks_up_its_rows_in_bulk():
     proxy = Proxy()
     with depots(proxy, query_api="graphql") as client:
+        proxy.requests.clear()
         result = client.batch.import_objects([{"id": uuid} for uuid in UUIDS], "Depot", if_exists="skip")
 
     assert result.skipped == 90
@@ -160,7 +162,7 @@ def test_a_filter_that_is_too_large_without_its_uuids_raises_and_deletes_nothing
         assert len(stored(client, "Depot")) == 90
 
 
-@pytest.mark.parametrize("refusal", [answer(400, b"Bad Request"), answer(413, {"code": "resource_exhausted"})])
+@pytest.mark.parametrize("refusal", [answer(400, b"Bad Request"), answer(413, LARGE_REPLY)])
 def test_another_refusal_is_not_repeated_in_parts(refusal):
     proxy = Proxy()
     proxy.refusal = refusal
