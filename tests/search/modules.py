@@ -73,6 +73,8 @@ def reply(path: str, body: Any) -> tuple[int, Any]:
             message["content"] = ""
         usage = {"prompt_tokens": len(prompt), "completion_tokens": 2, "total_tokens": len(prompt) + 2}
         return 200, {"choices": [{"index": 0, "message": message}], "usage": usage}
+    if path == "/v1/messages":  # Anthropic
+        return 200, {"content": [{"type": "text", "text": "Yes."}], "usage": {"input_tokens": 5, "output_tokens": 2}}
     return 200, {}
 
 

@@ -328,6 +328,7 @@ class AdditionalExpression(additional.AdditionalExpression[R, _Vector], Generic[
     score: _AddedValue[R, float, Literal["additional.score"] | Via]
     explain_score: _AddedValue[R, str, Literal["additional.explain_score"] | Via]
     is_consistent: _AddedValue[R, bool, Literal["additional.is_consistent"] | Via]
+    query_profile: _AddedValue[R, list[dict[str, _Anything]], Literal["additional.query_profile"] | Via]
     creation_time: _AddedTime[R, Literal["additional.creation_time"] | Via]
     last_update_time: _AddedTime[R, Literal["additional.last_update_time"] | Via]
     def vectors(self, *names: _Vector) -> _AddedValue[R, dict[str, _Anything], Literal["additional.vectors"] | Via]:
@@ -400,6 +401,7 @@ class AdditionalValues(
     creation_time = _Value[datetime.datetime | None, Literal["additional.creation_time"]]()
     last_update_time = _Value[datetime.datetime | None, Literal["additional.last_update_time"]]()
     is_consistent = _Value[bool | None, Literal["additional.is_consistent"]]()
+    query_profile = _Value[list[dict[str, Any]] | None, Literal["additional.query_profile"]]()
     generate = _Sure[additional.Generated, Generate]()
     rerank_score = _Sure[float, Rerank]()
 

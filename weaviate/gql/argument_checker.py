@@ -62,8 +62,10 @@ if TYPE_CHECKING:
     Where: TypeAlias = generated.Where
 
     # Fixed values, like those in `weaviate.types`
+    CombinationName = TypeAliasType("CombinationName", generated.CombinationMethod)
     FusionName = TypeAliasType("FusionName", generated.FusionType)
     LevelName = TypeAliasType("LevelName", generated.ConsistencyLevel)
+    OperatorName = TypeAliasType("OperatorName", generated.SearchOperatorOperator)
     ProviderName = TypeAliasType("ProviderName", arguments.Provider)
 
 Check: TypeAlias = "Callable[[Any, str], ValueNode]"

@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
 _RESULTS = frozenset({"__typename", "debug", "error", "groupedResult", "singleResult"})
 _METADATA: dict[str, frozenset[str]] = {
+    "anthropic": frozenset({"usage"}),
     "cohere": frozenset({"meta"}),
     "databricks": frozenset({"usage"}),
     "deepseek": frozenset({"usage"}),
@@ -34,7 +35,7 @@ _METADATA: dict[str, frozenset[str]] = {
 }
 """The metadata that a reply can have about a call to a model provider, by the name of the provider."""
 
-_PROVIDERS = frozenset({*_METADATA, "anthropic", "anyscale", "aws", "contextualai", "ollama"})
+_PROVIDERS = frozenset({*_METADATA, "anyscale", "aws", "contextualai", "ollama"})
 _SPELLINGS = {"baseURL": "baseUrl", "logprobs": "logProbs", "topLogprobs": "topLogProbs"}
 _PLACEHOLDER = re.compile(r"\{([\w\s]*)\}", re.ASCII)
 _ENUMS = {"reasoningEffort": "REASONING_EFFORT_", "verbosity": "VERBOSITY_"}

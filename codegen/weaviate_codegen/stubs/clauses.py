@@ -99,15 +99,17 @@ def _with_variables(method: Signature, checker: Checker) -> Iterator[Signature]:
     """Yield the overloads with which a method also takes a `str` variable in place of a fixed value."""
     if checker is Checker.MYPY:
         names = [each.name for each in method.parameters if "| OtherText" in each.type]
-        yield method.typed(**{name: f"{method.type_of(name)} | Variable[_String]" for name in names})
+        method = method.typed(**{name: f"{method.type_of(name)} | Variable[_String]" for name in names})
+        yield method.replaced("OtherValue", "Variable[_String]")
         return
-    yield method
+    yield method.replaced("OtherValue", "Never")
     if (computed := _or_any(method, "Computed")) != method:
         yield computed.for_computed(checker)
 
 
 def _or_any(method: Signature, type_: str) -> Signature:
     """Let a method take this type wherever it takes the name of a vector or an enum value."""
+    method = method.replaced("OtherValue", type_)
     return method.replaced("VectorName", f"VectorName | {type_}").replaced("OtherText", f"OtherText | {type_}")
 
 

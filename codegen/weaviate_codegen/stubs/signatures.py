@@ -26,7 +26,7 @@ class Checker(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Parameter:
-    """A parameter. The name of one that collects keywords starts with its stars."""
+    """A parameter. The name of one that collects arguments starts with its stars."""
 
     name: str
     type: str
@@ -222,6 +222,9 @@ def _signature(node: ast.FunctionDef | ast.AsyncFunctionDef) -> Signature:
         Parameter(item.arg, _text(item.annotation), _default(default), item in given.kwonlyargs)
         for item, default in zip([*given.args, *given.kwonlyargs], defaults, strict=True)
     ]
+    if given.vararg:
+        more = Parameter(f"*{given.vararg.arg}", _text(given.vararg.annotation), None, is_keyword=False)
+        parameters.insert(len(given.args), more)
     if given.kwarg:
         parameters.append(Parameter(f"**{given.kwarg.arg}", _text(given.kwarg.annotation), None, is_keyword=True))
     is_async, paragraphs = isinstance(node, ast.AsyncFunctionDef), (ast.get_docstring(node) or "").split("\n\n")

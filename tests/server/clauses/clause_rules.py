@@ -96,7 +96,7 @@ def allowed_errors_of_aggregate(draft):
     if draft.vector and not (draft.object_limit or draft.max_distance):
         yield "objectLimit"
     if len(draft.searched_vectors) > 1:
-        yield "Name a vector of the class"
+        yield "can't combine vectors in aggregates"
 
 
 def is_countable(draft):
@@ -114,7 +114,8 @@ def matches(draft):
     for where in draft.filters:
         offers = [offer for offer in offers if where.matches(offer)]
     if draft.keyword:
-        offers = [offer for offer in offers if draft.keyword in offer.headline]
+        words = draft.keyword.split()
+        offers = [offer for offer in offers if sum(word in offer.headline for word in words) >= draft.minimum_match]
     if draft.max_distance:
         offers = [offer for offer in offers if draft.distance(offer) <= draft.max_distance]
     if draft.vector:
@@ -291,6 +292,7 @@ def check_additional_values(draft, items):
         if draft.has("with_generate") and not draft.has_grouped_task:
             start = f"About {offer.topic_name}"
             check("generated text", values.generate.single[: len(start)], start)
+            check("prompt", values.generate.prompt, start if draft.shows_prompt else None)
     if draft.has_grouped_task:
         prompt = "".join(item.additional.generate.grouped or "" for item in items if item.additional.generate)
         topics = {draft.shelf.offers[item.uuid].topic_name for item in items}

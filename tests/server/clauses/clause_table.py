@@ -12,9 +12,10 @@ from functools import partialmethod
 
 from tests.search.modules import embedding
 from tests.server.clauses.offers import SELLERS, SERVER_NAMES, SIZE, VECTOR_NAMES, WORDS, draw_vector
+from weaviate import boost
 
 MEDIA_SEARCHES = [f"with_near_{kind}" for kind in ("audio", "depth", "image", "imu", "thermal", "video")]
-VECTOR_SEARCHES = ["with_near_vector", "with_near_object", "with_near_text", *MEDIA_SEARCHES]
+VECTOR_SEARCHES = ["with_near_vector", "with_near_vectors", "with_near_object", "with_near_text", *MEDIA_SEARCHES]
 SEARCHES = ["with_bm25", "with_hybrid", *VECTOR_SEARCHES]
 
 SHARED_CLAUSES = ["with_where", "and_where", "with_limit", "with_argument", "with_tenant"]
@@ -36,6 +37,7 @@ GET_CLAUSES = [
 AGGREGATE_CLAUSES = [*SHARED_CLAUSES, "with_fields", "with_group_by_filter", "with_meta_count", "with_object_limit"]
 
 GROUPS = 3
+WEIGHTS = {"front": 1, "back": 3}
 
 
 @dataclass
@@ -108,12 +110,14 @@ class Draft:
         self.filters = []
         self.sort_keys = []
         self.keyword = self.depth = None
+        self.minimum_match = 1
+        self.weights = {}
         self.vector = self.max_distance = None
         self.searched_vectors = [self.target]
         self.limit = self.object_limit = self.mmr_limit = self.cursor = None
         self.offset = 0
         self.group = self.boost_filter = self.additional = None
-        self.has_grouped_task = False
+        self.has_grouped_task = self.shows_prompt = False
         for method in methods:
             getattr(self, method)()
 
@@ -130,7 +134,10 @@ class Draft:
 
     def distance(self, offer):
         """Return the distance of an object in the vector search. The distances of several vectors add up."""
-        return sum(cosine_distance(self.vector, offer.vectors[name]) for name in self.searched_vectors)
+        return sum(
+            self.weights.get(name, 1) * cosine_distance(self.vector, offer.vectors[name])
+            for name in self.searched_vectors
+        )
 
     def _add(self, method, *typed, plain=None, **keywords):
         given = {name: value for name, value in keywords.items() if value is not None}
@@ -159,15 +166,29 @@ class Draft:
     # Searches
 
     def with_bm25(self):
-        self.keyword = self.draw.choice(WORDS)
+        self.keyword, self.minimum_match, operator = self._draw_words()
         depth = self._draw_depth()
         properties = [self._any_spelling("headline")]
-        self._add("with_bm25", self.keyword, properties, plain=[self.keyword, ["title"]], depth=depth)
+        self._add("with_bm25", self.keyword, properties, plain=[self.keyword, ["title"]], depth=depth, **operator)
 
     def with_hybrid(self):
-        word = self.draw.choice(WORDS)
+        text, _, operator = self._draw_words()
         vector = draw_vector(self.draw)
-        self._add("with_hybrid", word, alpha=0.45, vector=vector, target=self.target, depth=self._draw_depth())
+        depth = self._draw_depth()
+        targets = {"weights": WEIGHTS} if self.target and depth else {"target": self.target}
+        self._add("with_hybrid", text, alpha=0.45, vector=vector, depth=depth, **targets, **operator)
+
+    def _draw_words(self):
+        """Return the text of a search, how many of its words must match, and the keywords that say so."""
+        choices = [(1, 1, {}), (2, 2, {"search_operator": "And"}), (3, 2, {"minimum_match": 2})]
+        count, needed, operator = self.draw.choice(choices)
+        return " ".join(self.draw.sample(WORDS, count)), needed, operator
+
+    def _draw_combination(self):
+        """Return the keywords that add up the distances of all named vectors."""
+        self.searched_vectors = VECTOR_NAMES
+        self.weights = self.draw.choice([{}, WEIGHTS])
+        return {"weights": self.weights} if self.weights else {"combine": "sum"}
 
     def _draw_depth(self):
         depth = self.draw.choice([None, None, None, 7, 1000])
@@ -177,12 +198,14 @@ class Draft:
     def with_near_vector(self):
         self.vector = draw_vector(self.draw)
         if self.target and self.draw.random() < 0.5:
-            self.searched_vectors = VECTOR_NAMES
-            targets = {"targetVectors": VECTOR_NAMES, "combinationMethod": "sum"}
-            self._add("with_near_vector", {"vector": self.vector, "targets": targets})
+            self._add("with_near_vector", self.vector, target=VECTOR_NAMES, **self._draw_combination())
         else:
             self.max_distance = self.draw.choice([None, 0.9])
             self._add("with_near_vector", self.vector, distance=self.max_distance, target=self.target)
+
+    def with_near_vectors(self):
+        self.vector = draw_vector(self.draw)
+        self._add("with_near_vectors", dict.fromkeys(VECTOR_NAMES, self.vector), **self._draw_combination())
 
     def with_near_object(self):
         offer = self.draw.choice(list(self.shelf.offers.values()))
@@ -239,10 +262,12 @@ class Draft:
         """Draw a boost whose weight outdoes the search: by a filter, or by the stock."""
         if self.draw.random() < 0.7:
             self.boost_filter = self.draw.choice(comparisons(self.draw, self.shelf))
-            boost = {"conditions": [{"filter": self.boost_filter.typed}], "weight": 0.9}
+            where = self.boost_filter.typed
+            plain = {"conditions": [{"filter": where}]}
+            self._add("with_boost", boost.filter(where), plain=[plain], weight=0.9)
         else:
-            boost = {"conditions": [{"propertyValue": {"property": self.model.stock}}], "weight": 1.0}
-        self._add("with_boost", boost)
+            plain = {"conditions": [{"propertyValue": {"property": "itemCount"}}]}
+            self._add("with_boost", boost.property_value(self.model.stock), plain=[plain], weight=1.0)
 
     def with_autocut(self):
         self._add("with_autocut", 1)
@@ -278,7 +303,8 @@ class Draft:
             properties = [self._any_spelling("topic_name")]
             self._add("with_generate", None, "Sum up", properties, plain=[None, "Sum up", ["topicName"]])
         else:
-            self._add("with_generate", "About {topicName}")
+            self.shows_prompt = self.draw.random() < 0.5
+            self._add("with_generate", "About {topicName}", metadata=self.shows_prompt, debug=self.shows_prompt)
 
     # Clauses that must not change the rows
 

@@ -258,6 +258,8 @@ class AggregateTrial(Trial):
 
 def supports(shelf, methods):
     """Return True if a class can have these clauses. The one with tenants has no vectorizer."""
+    if "with_near_vectors" in methods:  # only that class has named vectors
+        return bool(shelf.tenant)
     if shelf.tenant:
         return all(method in COMMON_SEARCHES for method in methods if method in SEARCHES)
     return "with_tenant" not in methods
@@ -272,14 +274,16 @@ def basic_plans(shop, kind):
     """Yield lists of methods: each search, each pair of searches, and each clause with and without a search."""
     limit = "with_limit" if kind is GetTrial else "with_object_limit"
     for search in searches_of(shop):
-        yield [search]
-        yield [search, limit]
+        if kind is GetTrial or search != "with_near_vectors":
+            yield [search]
+            yield [search, limit]
     yield from map(list, combinations(COMMON_SEARCHES, 2))
     for clause in kind.clauses:
         yield [clause, "with_limit"] if clause == "with_after" else [clause]
         yield [clause, "with_near_vector"]
     if kind is GetTrial:
         yield from [["with_boost", "with_near_vector"]] * 3  # to meet several of its filters
+        yield from ([clause, "with_near_vectors"] for clause in kind.clauses)
 
 
 def pair_plans(kind):

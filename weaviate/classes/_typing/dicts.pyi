@@ -104,8 +104,12 @@ class SortWithOrder(WithOrder[_T, _String]):
 class SearchWithOperator(WithOperator[_T, _String]):
     minimumOrTokensMatch: NotRequired[int]
 
-class HybridOptions(TypedDict, Generic[_Name, _Targets, _Search, _Operator], total=False):
+class HybridOptions(TypedDict, Generic[_Name, _Targets, _Search, _Operator, _T], total=False):
     target: _Name | Sequence[_Name] | None
+    combine: graphql.CombinationMethod | _T | None
+    weights: searches.ByName[_Name, float | Sequence[float]] | None
+    search_operator: graphql.SearchOperatorOperator | _T | _Operator | None
+    minimum_match: int | None
     target_vectors: Sequence[_Name]
     targets: _Targets
     searches: Sequence[_Search]

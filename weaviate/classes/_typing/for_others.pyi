@@ -41,6 +41,8 @@ Unlisted: TypeAlias = Unchecked
 COMPUTED: str
 AnyArgument: TypeAlias = Any
 
+class Variable(Generic[_T]): ...  # `Computed` takes a `str` already
+
 # Lists and dicts
 
 BuiltDict: TypeAlias = Mapping[_T, object]

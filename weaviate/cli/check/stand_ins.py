@@ -27,6 +27,8 @@ _NAMES = {
     "gql_query": "a part of the text",
     **dict.fromkeys(("field", "path", "properties"), "a property"),
 }
+_BY_VECTOR_NAME = {"vectors": "Vector", "weights": "Float"}
+"""The type of the values in the dicts whose keys are names of vectors."""
 _ALIASES = {"str": "String", "Media": "String", "int": "Int", "float": "Float", "bool": "Boolean"}
 
 
@@ -89,7 +91,9 @@ class StandIns:
             # The operator decides which keys a filter needs.
             if any(isinstance(name, Computed) for name in value) or is_unknown(value.get("operator")):
                 raise NoStandInError  # noqa: TRY301
-            return {name: self.entry(name, item) for name, item in value.items()}
+            if key == "weights" and "ByName" in types and any(map(is_list_or_tuple, value.values())):
+                raise NoStandInError  # noqa: TRY301 - a placeholder can't have the right number of query vectors
+            return {name: self.entry(name, item, _BY_VECTOR_NAME.get(key)) for name, item in value.items()}
         except NoStandInError:
             if "Where" not in types:
                 raise

@@ -130,9 +130,14 @@ def _query_vectors(message: JsonObject, collection: Collection) -> JsonObject:
         return {"vector": vector}
     found = {name: several_vectors({"vectorBytes": data}) for name, data in message["vectorPerTarget"].items()}
     for target in message["vectorForTargets"]:
-        for each in target["vectors"] or [target]:
-            vectors = [vector_of(each)] if collection.is_multi_vector(target["name"]) else several_vectors(each)
-            found.setdefault(target["name"], []).extend(vectors)
+        parts = target["vectors"] or [target]
+        if collection.is_multi_vector(target["name"]):
+            vectors: list[Any] = [vector_of(each) for each in parts]
+            if vectors[0] and not is_list(vectors[0][0]):  # the server takes plain vectors for the rows of one
+                vectors = [vectors]
+        else:
+            vectors = [vector for each in parts for vector in several_vectors(each)]
+        found.setdefault(target["name"], []).extend(vectors)
     return {"vectorPerTarget": found or None}
 
 

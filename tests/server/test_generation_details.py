@@ -1,0 +1,99 @@
+"""`with_generate(metadata=True, debug=True)` gives the provider's counts of tokens, and the full prompt."""
+
+import pickle
+from dataclasses import dataclass
+
+import pytest
+
+import weaviate
+from tests.search import modules
+from tests.support.definitions import typed
+from tests.support.servers import NEWEST_CACHED, NO_GRAPHQL
+from tests.support.tools import generated_module
+from weaviate.classes import require
+from weaviate.exceptions import QueryValueError
+from weaviate.local import echo_generator
+
+DEFINITION = {"class": "Billed", "properties": typed(title="text")}
+DETAILS = {"metadata": True, "debug": True}
+
+on_servers = pytest.mark.parametrize(("version", "env"), [("1.37", {}), ("1.39", {}), (NEWEST_CACHED, NO_GRAPHQL)])
+
+
+@pytest.fixture
+def model(tmp_path):
+    return generated_module(tmp_path / "billed_models.py", {"classes": [DEFINITION]}).Billed
+
+
+@pytest.fixture
+def billed(server, providers, version, env):
+    """A client whose class generates with Mistral. The server has Anthropic's module too."""
+    url, _ = providers
+    settings = modules.environment(url) | env | {"ANTHROPIC_APIKEY": "none"}
+    settings["ENABLE_MODULES"] += ",generative-anthropic"
+    with weaviate.Client(server(version, settings).url) as client:
+        client.schema.create_class(DEFINITION | {"moduleConfig": {"generative-mistral": {"baseURL": url}}})
+        for title in "tides of the sea", "tides":
+            client.data_object.create({"title": title}, "Billed")
+        yield client
+        client.schema.delete_class("Billed")
+
+
+@on_servers
+@pytest.mark.parametrize("depth", [None, 10])
+def test_each_call_has_its_tokens_and_its_prompt(billed, model, providers, depth):
+    _, calls = providers
+    search = billed.query.get(model).with_bm25("tides", depth=depth).with_limit(2)
+    calls.clear()
+
+    singles = [row.additional.generate for row in search.copy().with_generate("On {title}", **DETAILS).do()]
+    grouped = search.copy().with_generate(grouped_task="Sum up", **DETAILS).do()[0].additional.generate
+
+    assert [each.prompt for each in singles] == ["On tides", "On tides of the sea"]
+    assert grouped.prompt.startswith("Sum up")
+    for each in *singles, grouped:
+        assert each.metadata["usage"]["prompt_tokens"] == len(each.prompt)
+    assert calls == ["generate"] * 3
+
+
+@on_servers
+def test_a_single_prompt_hides_the_details_of_a_grouped_task(billed, model):
+    rows = billed.query.get(model).with_bm25("tides").with_generate("On {title}", "Sum up", **DETAILS).do()
+
+    assert rows[0].additional.generate.prompt == "On tides"
+    assert rows[0].additional.generate.metadata["usage"]["prompt_tokens"] == len("On tides")
+
+
+@on_servers
+def test_the_metadata_is_that_of_the_chosen_provider(billed, model, providers):
+    url, _ = providers
+    query = billed.query.get(model).with_limit(1)
+
+    [row] = query.with_generate("On {title}", provider="anthropic", options={"baseURL": url}, metadata=True).do()
+
+    assert row.additional.generate.metadata == {"usage": {"inputTokens": 5, "outputTokens": 2}}
+    assert row.additional.generate.prompt is None
+
+
+@on_servers
+def test_an_unknown_provider_must_be_named(billed):
+    with pytest.raises(QueryValueError, match="needs a provider"):
+        billed.query.get("Missing", "title").with_generate("On {title}", metadata=True).do()
+
+
+@pytest.mark.parametrize("api", ["auto", "graphql", "search"])
+@pytest.mark.parametrize("provider", [None, "openai", "ollama"])
+def test_local_mode_has_the_prompt_and_no_metadata(model, provider, api):
+    @dataclass
+    class Asked:
+        prompt: str = require(model.additional.generate.prompt)
+
+    client = weaviate.Client(":memory:", generator=echo_generator, additional_config=weaviate.Config(query_api=api))
+    client.data_object.create({"title": "tides"}, "Billed")
+    query = client.query.get(model).with_generate("On {title}", provider=provider, **DETAILS)
+
+    generated = pickle.loads(pickle.dumps(query.do()[0].additional.generate))
+
+    assert tuple(generated) == ("On tides", None, None)
+    assert (generated.prompt, generated.metadata) == ("On tides", None)
+    assert query.into(Asked).do() == [Asked("On tides")]

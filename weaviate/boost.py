@@ -1,0 +1,87 @@
+"""The conditions of `with_boost`, which rank some results of a search higher (server 1.38.3 and later).
+
+A property is that of a typed class, such as `Article.published_at`, or its name in the schema. `weight` is the weight
+of a condition among the others, 1 by default. A negative weight ranks objects lower. Each function returns a dict.
+
+>>> from weaviate import boost
+>>> boost.property_value("likes", modifier="log1p", weight=2)
+{'propertyValue': {'property': 'likes', 'modifier': 'log1p'}, 'weight': 2}
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from weaviate.exceptions import QueryTypeError
+
+if TYPE_CHECKING:
+    from datetime import date, timedelta
+
+    from weaviate.classes.expressions import DateExpression, IntExpression, NumberExpression
+    from weaviate.classes.typed_conditions import Condition
+    from weaviate.gql.searches import Curve, Modifier
+    from weaviate.types import AnyDict, JsonObject
+
+__all__ = ["filter", "numeric_decay", "property_value", "time_decay"]
+
+
+def filter(filter: Condition[Any, Any] | AnyDict, *, weight: float | None = None) -> JsonObject:
+    """Favor the objects that match a filter: `boost.filter(Article.topic == "food")`.
+
+    The filter compares whole values. It can't match words, items of lists, lengths, uuids or references.
+    """
+    if filter is None:  # pyright: ignore[reportUnnecessaryComparison]
+        raise QueryTypeError("boost.filter needs a filter, None was given: leave out this condition")
+    return _given(filter=filter, weight=weight)
+
+
+def time_decay(
+    property: DateExpression[Any] | str,
+    *,
+    scale: timedelta | str,
+    origin: date | str | None = None,
+    offset: timedelta | str | None = None,
+    curve: Curve | None = None,
+    decay: float | None = None,
+    weight: float | None = None,
+) -> JsonObject:
+    """Favor dates near `origin`, by default now: `boost.time_decay(Article.published_at, scale=timedelta(days=7))`.
+
+    Dates within `offset` of the origin get the full boost. At `scale` beyond that, it has dropped to the fraction
+    `decay`, by default 0.5. Both durations can also be texts such as "7d", with the units d, h, m, s and ms.
+    """
+    function = _given(property=property, scale=scale, origin=origin, offset=offset, curve=curve, decay=decay)
+    return _given(timeDecay=function, weight=weight)
+
+
+def numeric_decay(
+    property: IntExpression[Any] | NumberExpression[Any] | str,
+    *,
+    origin: float,
+    scale: float,
+    offset: float | None = None,
+    curve: Curve | None = None,
+    decay: float | None = None,
+    weight: float | None = None,
+) -> JsonObject:
+    """Favor numbers near `origin`: `boost.numeric_decay(Article.word_count, origin=800, scale=200)`.
+
+    Numbers within `offset` of the origin get the full boost. At `scale` beyond that, it has dropped to the fraction
+    `decay`, by default 0.5.
+    """
+    function = _given(property=property, origin=origin, scale=scale, offset=offset, curve=curve, decay=decay)
+    return _given(numericDecay=function, weight=weight)
+
+
+def property_value(
+    property: IntExpression[Any] | NumberExpression[Any] | str,
+    *,
+    modifier: Modifier | None = None,
+    weight: float | None = None,
+) -> JsonObject:
+    """Favor high numbers: `boost.property_value(Article.likes)`. A `modifier` keeps the highest from dominating."""
+    return _given(propertyValue=_given(property=property, modifier=modifier), weight=weight)
+
+
+def _given(**values: object) -> JsonObject:
+    return {key: value for key, value in values.items() if value is not None}
