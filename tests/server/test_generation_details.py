@@ -7,8 +7,9 @@ import pytest
 
 import weaviate
 from tests.search import modules
+from tests.server.combinations.workbench import NO_GRAPHQL
 from tests.support.definitions import typed
-from tests.support.servers import NEWEST_CACHED, NO_GRAPHQL
+from tests.support.servers import NEWEST_CACHED
 from tests.support.tools import generated_module
 from weaviate.classes import require
 from weaviate.exceptions import QueryValueError

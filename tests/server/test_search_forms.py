@@ -42,7 +42,7 @@ def distances(query):
 
 @pytest.mark.parametrize(("keywords", "count"), [({"search_operator": "And"}, 1), ({"minimum_match": 2}, 2)])
 def test_a_search_needs_all_or_some_words(client, name, get, keywords, count):
-    total = client.query.aggregate(name).with_bm25(TITLES[0], **keywords).with_meta_count()
+    total = client.query.aggregate(name).with_bm25(TITLES[0], depth=100, **keywords).with_meta_count()
 
     assert titles(get().with_bm25(TITLES[0], **keywords)) == TITLES[:count]
     assert titles(get().with_hybrid(TITLES[0], alpha=0, target="plot", **keywords)) == TITLES[:count]

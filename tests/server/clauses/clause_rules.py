@@ -95,8 +95,14 @@ def allowed_errors_of_aggregate(draft):
         yield "objectLimit"
     if draft.vector and not (draft.object_limit or draft.max_distance):
         yield "objectLimit"
+    yield from allowed_errors_of_total(draft)
     if len(draft.searched_vectors) > 1:
         yield "can't combine vectors in aggregates"
+
+
+def allowed_errors_of_total(draft):
+    if draft.keyword and 1 < draft.minimum_match < len(draft.keyword.split()) and not draft.depth:
+        yield "matches any of the words or all of them"
 
 
 def is_countable(draft):

@@ -130,6 +130,8 @@ class GetTrial(Trial):
     def allowed_errors(self, call):
         if call == "do":
             yield from rules.allowed_errors(self.draft)
+        if call == "count":
+            yield from rules.allowed_errors_of_total(self.draft)
         if call == "first" and self.draft.has("with_generate", "with_rerank") and not self.draft.limit:
             yield "first() needs a limit"
         if call == "count" and not rules.is_countable(self.draft):
