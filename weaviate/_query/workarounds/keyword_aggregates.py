@@ -89,7 +89,7 @@ def _operator(given: JsonObject) -> str:
     if operator == "Or" and minimum > 1:
         raise QueryValueError(
             f"minimumOrTokensMatch is {minimum}: an aggregate finds keywords by a filter, which matches any of the"
-            " words or all of them. Use 1, or the operator And"
+            " words or all of them. Give the search a depth, such as 1000, or use the operator And"
         )
     return operator
 
