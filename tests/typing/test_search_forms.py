@@ -51,7 +51,7 @@ query.with_boost(boost.filter(Article.title == "a", weight=2), boost.property_va
 query.with_boost(*[boost.numeric_decay(Article.word_count, origin=8, scale=2, curve="gauss")], weight=0.4)
 named.with_boost(boost.time_decay("publishedAt", scale="7d"), boost.property_value(text), weight=0.4).do()
 boost.property_value(Article.word_count, modifier=text), boost.time_decay(text, scale=text, curve=text)
-generated = query.with_generate("a", metadata=True, debug=True).do()[0].additional.generate
+generated = query.with_generate("a", metadata=True, debug=True).do()[0].additional.generate if text else None
 assert generated
 single, grouped, error = generated
 assert_type(generated.metadata, dict[str, Any] | None), assert_type(generated.prompt, str | None)
@@ -71,7 +71,10 @@ total.with_bm25("a", search_operator="All")
 total.with_hybrid("a", search_operator="All")
 query.with_bm25("a", minimum_match="2")
 query.with_near_text("a", combine="mean")
-query.with_near_object(text, combine="mean")
+query.with_near_object(text, target=["title_vector", "body_vector"], combine="mean")
+query.with_near_text("a", weights={"body_vector": 1}, combine="relative")
+query.with_hybrid("a", weights={"body_vector": 1}, search_operator="All")
+query.with_bm25("a", ["title"], search_operator="All")
 query.with_hybrid("a", combine="mean")
 query.with_near_vectors({"body_vector": v}, combine="mean")
 query.with_near_text("a", weights={"title_vector": 1, "body": 3})

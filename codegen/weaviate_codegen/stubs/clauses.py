@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.stubs.clause_table import CLAUSES, EXEMPT, SEARCHES
-from weaviate_codegen.stubs.signatures import Checker, overloads
+from weaviate_codegen.stubs.signatures import Checker, Parameter, overloads
 from weaviate_codegen.wrapping import wrap
 
 if TYPE_CHECKING:
@@ -104,7 +105,23 @@ def _with_variables(method: Signature, checker: Checker) -> Iterator[Signature]:
         return
     yield method.replaced("OtherValue", "Never")
     if (computed := _or_any(method, "Computed")) != method:
-        yield computed.for_computed(checker)
+        yield _for_computed(computed, checker, "Computed")
+
+
+def _for_computed(method: Signature, checker: Checker, variable: str) -> Signature:
+    """Mark an overload for computed arguments, and let pyright try the known names of vectors first.
+
+    Otherwise, a right dict of names would solve `Computed` as `str`, and hide the mistakes in later arguments.
+    A TypedDict can't name both types of dicts, so `weights` is repeated before `**options`.
+    """
+    if checker is not Checker.PYRIGHT:
+        return method
+    if names := re.search(r"Options\[(\w+ \| Computed),", method.type_of("**options")):
+        weights = Parameter("weights", f"ByName[{names[1]}, float | Sequence[float]] | None", "None", is_keyword=True)
+        method = replace(method, parameters=(*method.parameters, weights))
+    by_name = re.compile(r"ByName\[(\w+) \| Computed, (.*)\]")
+    types = {each.name: by_name.sub(r"ByName[\1, \2] | \g<0>", each.type) for each in method.parameters}
+    return method.typed(**types).for_computed(checker, variable)
 
 
 def _or_any(method: Signature, type_: str) -> Signature:
@@ -153,7 +170,7 @@ def _overloads(method: Signature, forms: list[Form], typed: str, checker: Checke
         types = {name: _filled(type_, typed) for name, type_ in form.types.items()}
         if checker in form.checkers and "Never" not in types.values():
             signature = method.typed(form.returns, **types).on(form.self_type)
-            signatures.append(signature.for_computed(checker, form.computed) if form.computed else signature)
+            signatures.append(_for_computed(signature, checker, form.computed) if form.computed else signature)
     return signatures
 
 
