@@ -5,7 +5,7 @@ import pytest
 
 from tests.support.definitions import rows_in, typed
 from tests.support.tools import generated_module
-from weaviate import boost
+from weaviate import Client, Config, boost
 from weaviate.exceptions import QueryValueError
 
 pytestmark = pytest.mark.since("1.37")
@@ -86,6 +86,15 @@ def test_a_multi_vector_stays_one_vector(client, get, rows):
     assert distances(average) == pytest.approx((tokens + cover) / 2, abs=1e-4)
     assert distances(weighted) == pytest.approx(2 * tokens + 5 * cover, abs=1e-4)
     assert distances(client.query.multi_get([weighted])) == pytest.approx(distances(weighted), abs=1e-4)
+
+
+@pytest.mark.parametrize("validation", ["static", "schema"])
+def test_local_mode_takes_a_multi_vector_over_graphql(validation):
+    local = Client(":memory:", additional_config=Config(query_api="graphql", validation=validation))
+    local.schema.create_class({"class": "Book", "vectorConfig": {"cover": INDEX, "tokens": MULTI}})
+    local.data_object.create({"title": "Dune"}, "Book", vector={"cover": V, "tokens": [V, W]})
+
+    assert titles(local.query.get("Book", "title").with_near_vectors({"cover": V, "tokens": [V, W]})) == ["Dune"]
 
 
 def test_a_multi_vector_takes_one_weight(get):

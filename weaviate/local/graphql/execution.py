@@ -24,6 +24,7 @@ from weaviate.local.graphql.resolvers import (
     GroupResolver,
     Members,
     RowResolver,
+    asks_for_prompt,
     fields,
     fragments,
     selected_names,
@@ -235,10 +236,14 @@ def get_results(
     results = search.results(returned)
     if "rerank" in additional:
         results = rerank(server, results, _additional_arguments(info, additional["rerank"]))
+    shows_prompt = False
     if "generate" in additional:
-        results = generate(server, results, _additional_arguments(info, additional["generate"]))
+        prompts = _additional_arguments(info, additional["generate"])
+        results = generate(server, results, prompts)
+        shows_prompt = asks_for_prompt(prompts)
     return [
-        RowResolver(each) if isinstance(each, Row) else GroupResolver(each, "vector" in additional) for each in results
+        RowResolver(each) if isinstance(each, Row) else GroupResolver(each, "vector" in additional, shows_prompt)
+        for each in results
     ]
 
 

@@ -86,7 +86,12 @@ def _resolvable(value: Any) -> Any:
     return float(value) if type(value) is int else value
 
 
-def _module_fields(result: Row | RowGroup, *, shows_prompt: bool = False) -> dict[str, Any]:
+def asks_for_prompt(arguments: Mapping[str, Any]) -> bool:
+    """Return True if the arguments of `generate` set `debug`."""
+    return any(each.get("debug") for each in arguments.values() if is_object(each))
+
+
+def _module_fields(result: Row | RowGroup, *, shows_prompt: bool) -> dict[str, Any]:
     """Return the `_additional` fields `rerank` and `generate` of a result. A field without a value is left out."""
     found: dict[str, Any] = {} if result.rerank_score is None else {"rerank": [{"score": result.rerank_score}]}
     if texts := result.generated:
@@ -184,8 +189,7 @@ class AdditionalResolver:
                 vectors = row.partition.vectors(stored.document)
                 return Members({each: shortest(vector) for each, vector in vectors.items() if each in wanted})
             case "generate" | "rerank":
-                shows_prompt = any(each.get("debug") for each in arguments.values() if is_object(each))
-                return _resolvable(_module_fields(row, shows_prompt=shows_prompt).get(name))
+                return _resolvable(_module_fields(row, shows_prompt=asks_for_prompt(arguments)).get(name))
             case "classification":
                 found = row.collection.classification(stored)
                 return None if found is None else Members({**found, "basedOn": []})
@@ -215,6 +219,7 @@ class GroupResolver:
     group: RowGroup
     has_vectors: bool
     """True if the query selects `vector` next to `group`. Only then do servers return the vectors of the hits."""
+    shows_prompt: bool
 
     @property
     def type_name(self) -> str:
@@ -234,7 +239,7 @@ class GroupResolver:
             "maxDistance": max(group.distances),
             "hits": [RowResolver(hit if self.has_vectors else replace(hit, vector=float32s(()))) for hit in group.hits],
         }
-        return Members({"group": content, **_module_fields(group)})
+        return Members({"group": content, **_module_fields(group, shows_prompt=self.shows_prompt)})
 
 
 @dataclass(frozen=True, slots=True)
