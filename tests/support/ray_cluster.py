@@ -38,6 +38,9 @@ def running(memory: int = 100 * 2**20) -> Iterator[Path]:
             environ.setenv(name, value)
         environ.setattr("ray._private.ray_constants.ENABLE_RAY_CLUSTER", False)  # the same for this process
         environ.setattr("ray._private.services.get_node", partial(wait_for_node, ray._private.services.get_node))
+        # Without a dashboard, this process only has the usage statistics. Even if these are off, it sends requests to
+        # the metadata addresses of cloud providers.
+        environ.setattr("ray._private.node.Node.start_api_server", lambda *_, **__: None)
         try:
             start(memory, folder)
             ray.data.DataContext.get_current().enable_progress_bars = False
