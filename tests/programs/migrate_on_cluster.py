@@ -1,9 +1,13 @@
 """Change small classes on three nodes, with blind deletes, overwrites, a restarted node and `kill -9` of the command.
 
-    python -m tests.programs.migrate_on_cluster VERSION FIRST_SEED LAST_SEED
+    python -m tests.programs.migrate_on_cluster VERSION FIRST_SEED LAST_SEED [--named-vectors [--plain-list]]
 
 A run must succeed with every acknowledged write and delete in effect, or stop with an error and a class that takes
 writes. Then the writer pauses and does what the error says, and the command must succeed with everything in effect.
+
+With `--named-vectors`, the classes have two named vectors, one shard or three, and no replicas. Run that on 1.35, whose
+list lacks the named vectors of other nodes. `--plain-list` turns the workaround for this bug off. A run may then stop for
+good, if it leaves the class as it was.
 """
 
 import argparse
@@ -39,16 +43,32 @@ CAUSES = {
     "may be lost: repeat them": "writers, during the switch",
     "--accept replicas": "replicas",
     "The old class": "old class kept",
+    "the server lists objects without": "sample",
+    "can't be copied": "comparison",
 }
+WITH_PLAIN_LIST = """
+import runpy
+from unittest.mock import patch
+
+with patch("weaviate._server.listed_vectors.VECTORS_ON_OTHER_NODE") as fault:
+    fault.is_in.return_value = False
+    runpy.run_module("weaviate", run_name="__main__")
+"""
+
+
+def cause_of(error):
+    return next((cause for text, cause in CAUSES.items() if text in error), "the server")
 
 
 class Run:
     """One seeded run. `states` has what each uuid may be: the number in its body, or None if it is deleted."""
 
-    def __init__(self, cluster, http, version, seed):
+    def __init__(self, cluster, http, options, seed):
         self.cluster, self.http, self.name, self.random = cluster, http, f"Article{seed}", Random(seed)
-        self.factor = (1, 3)[seed % 2]
-        self.way = ("refill", "new alias", "moved alias")[seed // 2 % 3] if version >= "1.32" else "refill"
+        self.has_named_vectors, self.has_plain_list = options.named_vectors, options.plain_list
+        self.factor = 1 if self.has_named_vectors else (1, 3)[seed % 2]
+        self.shards = (1, 3)[seed % 2] if self.has_named_vectors else 3
+        self.way = ("refill", "new alias", "moved alias")[seed // 2 % 3] if options.version >= "1.32" else "refill"
         self.writer = self.random.choice(["before", "before", "always", "always", "from the switch"])
         self.restart = self.random.choice(["before", "before", *MOMENTS])
         self.kill = self.random.choice(list(MOMENTS))
@@ -65,6 +85,10 @@ class Run:
         stored = f"{self.name}_v2" if self.way == "moved alias" else self.name
         properties = [{"name": name, "dataType": ["text"]} for name in ("body", "words")]
         definition = {"class": stored, "properties": properties, "replicationConfig": {"factor": self.factor}}
+        if self.has_named_vectors:
+            settings = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+            definition["vectorConfig"] = {"cover": settings, "plot": settings}
+            definition["shardingConfig"] = {"desiredCount": self.shards}
         self.call("POST", "/schema", definition).raise_for_status()
         if stored != self.name:
             self.call("POST", "/aliases", {"alias": self.name, "class": stored}).raise_for_status()
@@ -77,7 +101,12 @@ class Run:
         raise AssertionError(text[:1000])
 
     def item(self, uuid, number, **more):
-        return {"class": self.name, "id": uuid, "properties": {"body": f"n{number}", **more}, "vector": [number, 1]}
+        return {"class": self.name, "id": uuid, "properties": {"body": f"n{number}", **more}, **self.vectors(number)}
+
+    def vectors(self, number):
+        if self.has_named_vectors:
+            return {"vectors": {"cover": [number, 1], "plot": [1, 2, number]}}
+        return {"vector": [number, 1]}
 
     def put(self, uuid, state, level="QUORUM", node=0, timeout=60):
         """Write or blindly delete an object. Return True if that was acknowledged."""
@@ -133,7 +162,8 @@ class Run:
     def start(self, *more):
         file = self.cluster.folder / "wanted.json"
         file.write_text(json.dumps({"class": self.name, "properties": [{"name": "words", "dataType": ["int"]}]}))
-        command = [sys.executable, "-m", "weaviate", "schema", "apply", file, "--url", self.url, "--yes", *more]
+        program = ["-c", WITH_PLAIN_LIST] if self.has_plain_list else ["-m", "weaviate"]
+        command = [sys.executable, *program, "schema", "apply", file, "--url", self.url, "--yes", *more]
         command += ["--no-alias"] * (self.way == "refill")
         return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
 
@@ -172,22 +202,28 @@ class Run:
             assert self.put(uuid, next(iter(self.states[uuid])), "ALL")
         return self.error_of(self.start(*["--accept", "writers"] * may_be_lost))
 
-    def wrong(self):
-        """Return the uuids that are not as acknowledged on one of the nodes."""
+    def wrong(self, type_of_words=int):
+        """Return the uuids that are not as acknowledged in the list of one of the nodes, or when read by uuid."""
         for uuid in self.states if self.factor > 1 else ():  # a write at QUORUM may have missed the restarted node
             if self.call("GET", f"/objects/{self.name}/{uuid}?consistency_level=ALL").status_code == 500:
                 assert None in self.states[uuid], "only a delete can be in conflict"
                 self.put(uuid, None, "ALL")
-        wrong = set()
+        views = [{uuid: self.read(uuid) for uuid in self.states}]  # the copy was made from the list
         for url in self.cluster.urls:
             with weaviate.Client(url) as client:
-                found = {item["id"]: item for item in client.data_object.iterate(self.name, include=["vector"])}
-            wrong |= {uuid for uuid in self.states.keys() | found.keys() if not self.is_right(uuid, found.get(uuid))}
-        return wrong
+                views.append({item["id"]: item for item in client.data_object.iterate(self.name, include=["vector"])})
+        uuids = set().union(*views)
+        return {uuid for uuid in uuids for view in views if not self.is_right(uuid, view.get(uuid), type_of_words)}
 
-    def is_right(self, uuid, item):
+    def read(self, uuid):
+        response = self.call("GET", f"/objects/{self.name}/{uuid}?include=vector")
+        return None if response.status_code == 404 else response.raise_for_status().json()
+
+    def is_right(self, uuid, item, type_of_words):
         number = item and int(item["properties"]["body"][1:])
-        if item and (item["vector"] != [number, 1] or (number < COUNT and item["properties"]["words"] != number)):
+        if item and any(item.get(key) != value for key, value in self.vectors(number).items()):
+            return False
+        if item and number < COUNT and item["properties"]["words"] != type_of_words(number):
             return False
         return number in self.states.get(uuid, {None})
 
@@ -203,6 +239,25 @@ class Run:
             self.call("DELETE", f"/schema/{name}")
         return len(set(names) - self.kept_copies)
 
+    def has_noticed_plain_list(self, error):
+        return self.has_plain_list and cause_of(error) in {"comparison", "sample"}
+
+    def outcome_of_stop(self, error):
+        """Check a migration that can't go on. Its copy and its checkpoint may stay."""
+        is_locked = not self.is_usable(error)
+        wrong = self.wrong(type_of_words=str)
+        self.clear()
+        outcome = f"stop ({cause_of(error)})"
+        return f"WRONG: {len(wrong)} objects, locked: {is_locked}, after {outcome}" if wrong or is_locked else outcome
+
+    def outcome_of_end(self, errors, *, is_locked):
+        """Check a migration that should be finished."""
+        wrong, classes = () if errors[-1] else self.wrong(), self.clear()
+        outcome = f"error ({cause_of(errors[0])})" if errors[0] else "success"
+        if wrong or errors[-1] or classes != 1 or is_locked:
+            return f"WRONG: {len(wrong)} objects, {classes} classes, locked: {is_locked}, after {outcome}"
+        return outcome
+
     def run(self):
         """Print what happened, and return the outcome."""
         self.create()
@@ -212,16 +267,14 @@ class Run:
             self.restart_node(writes=15)
         errors = [self.apply_with_faults()]
         is_locked = bool(errors[0]) and not self.is_usable(errors[0])
-        while errors[-1] and len(errors) < 5:
+        while errors[-1] and len(errors) < 5 and not self.has_noticed_plain_list(errors[-1]):
             errors.append(self.follow(errors[-1]))
-        wrong, classes = () if errors[-1] else self.wrong(), self.clear()
-        cause = next((cause for text, cause in CAUSES.items() if text in errors[0]), "the server")
-        outcome = f"error ({cause})" if errors[0] else "success"
-        if wrong or errors[-1] or classes != 1 or is_locked:
-            outcome = f"WRONG: {len(wrong)} objects, {classes} classes, locked: {is_locked}, after {outcome}"
-        print(
-            f"{self.name}: factor {self.factor}, {self.way}; writer: {self.writer}; restart: {self.restart}", end="; "
-        )
+        if self.has_noticed_plain_list(errors[-1]):
+            outcome = self.outcome_of_stop(errors[-1])
+        else:
+            outcome = self.outcome_of_end(errors, is_locked=is_locked)
+        print(f"{self.name}: factor {self.factor}, shards: {self.shards}, {self.way}", end="; ")
+        print(f"writer: {self.writer}; restart: {self.restart}", end="; ")
         print(f"kill: {self.kill}; {self.acknowledged} acknowledged -> {outcome}", flush=True)
         for error in filter(None, errors):
             print("    " + " ".join(error.splitlines()[-2:]), flush=True)
@@ -234,6 +287,8 @@ def main():
     parser.add_argument("first", type=int, help="the first seed")
     parser.add_argument("last", type=int, help="the last seed")
     parser.add_argument("--offset", type=int, default=0, help="is added to all ports")
+    parser.add_argument("--named-vectors", action="store_true", help="use named vectors, and no replicas")
+    parser.add_argument("--plain-list", action="store_true", help="turn off the workaround for listed vectors")
     options = parser.parse_args()
     logging.getLogger("weaviate").setLevel(logging.ERROR)
     with (
@@ -242,7 +297,7 @@ def main():
         httpx.Client(trust_env=False, timeout=120) as http,
     ):
         seeds = range(options.first, options.last + 1)
-        outcomes = Counter(Run(cluster, http, options.version, seed).run() for seed in seeds)
+        outcomes = Counter(Run(cluster, http, options, seed).run() for seed in seeds)
     print(dict(outcomes))
     sys.exit(any(outcome.startswith("WRONG") for outcome in outcomes))
 
