@@ -1,0 +1,240 @@
+"""The jobs that promise all objects of a class, for `drawn_outages.py`. Each has its own class without replicas."""
+
+import json
+import subprocess
+import sys
+
+import weaviate
+from tests.support.definitions import classes_like, prop
+from weaviate.util import generate_uuid5
+
+SETTINGS = {"QUERY_MAXIMUM_RESULTS": 100}
+"""With these, a small class has several pages."""
+
+OLD = {"path": ["state"], "operator": "Equal", "valueText": "old"}
+
+
+class ReportedFailureError(Exception):
+    """A job has said that it failed, by its result or its exit status."""
+
+
+def rows_of(numbers, state="old"):
+    return [{"id": generate_uuid5(number), "number": number, "state": state} for number in numbers]
+
+
+def numbers_of(objects):
+    return [item["properties"]["number"] for item in objects]
+
+
+class Job:
+    """`run` meets the outage. The other methods use `client`, while all nodes are healthy."""
+
+    size = 330
+
+    def __init__(self, client, folder):
+        self.client, self.folder = client, folder
+        self.name = type(self).__name__
+        self.numbers = range(self.size)
+
+    def create(self):
+        properties = [prop("number", "int"), prop("state", "text")]
+        self.client.schema.create_class({"class": self.name, "vectorizer": "none", "properties": properties})
+        self.fill()
+
+    def fill(self):
+        assert self.client.batch.import_objects(rows_of(self.numbers), self.name).stored == self.size
+
+    def prepare(self):
+        """Undo the last run."""
+
+    def has_begun(self):
+        """Return True while the requests belong to the part of the call that is tested."""
+        return True
+
+    def waits_for_return(self, _path):
+        """Return True for a request that does harm only if the node is back."""
+        return False
+
+    def run(self, client, url):
+        raise NotImplementedError
+
+    def missed(self, result):
+        """Return the number of objects that a successful run has missed or repeated."""
+        return len(set(self.numbers) ^ set(result)) + len(result) - len(set(result))
+
+    def destroyed(self):
+        """Return the number of objects that a run has lost. No error excuses that."""
+        return 0
+
+    def still_old(self):
+        objects = self.client.data_object.iterate(self.name)
+        return sum(item["properties"]["state"] == "old" for item in objects)
+
+
+class Iteration(Job):
+    def run(self, client, _url):
+        return numbers_of(client.data_object.iterate(self.name))
+
+
+class FilteredIteration(Job):
+    def run(self, client, _url):
+        return numbers_of(client.data_object.iterate(self.name, where=OLD))
+
+
+class Export(Job):
+    def run(self, client, _url):
+        return numbers_of(client.data_object.export(self.name, vectors=True, progress=False).to_dicts())
+
+
+class RayRead(Job):
+    size = 1100  # enough for two tasks
+
+    def run(self, client, _url):
+        import ray
+
+        from weaviate.ray import WeaviateDatasource
+
+        try:
+            dataset = ray.data.read_datasource(WeaviateDatasource(client, self.name), override_num_blocks=2)
+            return dataset.count(), [row["number"] for row in dataset.take_all()]
+        except ray.exceptions.RayTaskError as error:
+            raise ReportedFailureError(repr(error.cause)) from error
+
+    def missed(self, result):
+        count, numbers = result
+        return super().missed(numbers) or abs(self.size - count)
+
+
+class WriteOfMatches(Job):
+    def prepare(self):
+        self.fill()
+
+    def missed(self, _result):
+        return self.still_old()
+
+
+class Update(WriteOfMatches):
+    size = 150
+
+    def run(self, client, _url):
+        result = client.batch.update_objects(self.name, {"state": "new"}, where=OLD, progress=False)
+        if result.failed:
+            raise ReportedFailureError(f"{len(result.failed)} updates failed")
+
+
+class Delete(WriteOfMatches):
+    is_exact = False
+
+    def run(self, client, _url):
+        results = client.batch.delete_objects(self.name, OLD, all=True, exact=self.is_exact)["results"]
+        if results["failed"]:
+            raise ReportedFailureError(f"{results['failed']} deletes failed")
+
+
+class ExactDelete(Delete):
+    is_exact = True
+
+
+class ImportThatSkips(Job):
+    added = 30
+
+    def prepare(self):
+        self.fill()
+        self.client.batch.delete_objects(self.name, OLD | {"valueText": "new"}, all=True)
+
+    def waits_for_return(self, path):
+        return path.startswith("/v1/batch/objects") or path.endswith("/BatchObjects")
+
+    def run(self, client, _url):
+        rows = rows_of(range(self.size + self.added), "new")
+        result = client.batch.import_objects(rows, self.name, if_exists="skip", progress=False)
+        if result.failed:
+            raise ReportedFailureError(f"{len(result.failed)} rows failed")
+
+    def missed(self, _result):
+        return self.size + self.added - len([*self.client.data_object.iterate(self.name)])
+
+    def destroyed(self):
+        return self.size - self.still_old()
+
+
+class Copy(Job):
+    """Copies to an empty file."""
+
+    options = ()
+
+    @property
+    def target(self):
+        return self.folder / f"{self.name}.db"
+
+    def prepare(self):
+        self.target.unlink(missing_ok=True)
+
+    def run(self, _client, url):
+        arguments = ["copy", "--from", url, "--to", self.target, "--class", self.name, *self.options]
+        command = [sys.executable, "-m", "weaviate", *arguments]
+        process = subprocess.run(command, capture_output=True, text=True, check=False)
+        assert "Traceback" not in process.stderr, process.stderr
+        if process.returncode:
+            raise ReportedFailureError((process.stdout + process.stderr).splitlines()[-1])
+        return self.copied()
+
+    def copied(self):
+        with weaviate.Client(path=self.target) as target:
+            return numbers_of(target.data_object.iterate(self.name))
+
+
+class MirrorWithDelete(Copy):
+    """Copies to a file that has all objects, and six more."""
+
+    options = ("--delete", "--any-definition")
+
+    def prepare(self):
+        with weaviate.Client(path=self.target) as target:
+            target.batch.import_objects(rows_of(range(self.size + 6)), self.name)
+
+    def destroyed(self):
+        return len(set(self.numbers) - set(self.copied()))
+
+
+class BackupOfMigration(Job):
+    """Stops before the switch, so the class serves the next run too."""
+
+    @property
+    def file(self):
+        return self.folder / "backup.jsonl"
+
+    def prepare(self):
+        for name in set(classes_like(self.client, self.name)) - {self.name}:
+            self.client.schema.delete_class(name)
+        for file in self.folder.glob("backup.*"):
+            file.unlink()
+
+    def has_begun(self):
+        return self.file.with_suffix(".jsonl.part").exists()
+
+    def run(self, client, _url):
+        drop = [f"{self.name}.state"]
+        client.schema.apply({"class": self.name}, drop=drop, backup=self.file, switch=False, progress=False)
+        return self.saved()
+
+    def saved(self):
+        return [json.loads(line)["number"] for line in self.file.read_text("utf-8").splitlines()]
+
+    def destroyed(self):
+        return self.missed(self.saved()) if self.file.exists() else 0
+
+
+JOBS = (
+    Iteration,
+    FilteredIteration,
+    Export,
+    RayRead,
+    Update,
+    Delete,
+    ExactDelete,
+    ImportThatSkips,
+    Copy,
+    MirrorWithDelete,
+    BackupOfMigration,
+)
