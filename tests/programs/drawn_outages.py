@@ -45,7 +45,7 @@ class Forwarder(QuietHandler):
             headers = [(name, value) for name, value in response.getheaders() if name.lower() not in own]
             self.answer(response.status, response.read(), *headers)
 
-    do_DELETE = do_GET = do_HEAD = do_PATCH = do_POST = do_PUT = forward  # noqa: N815
+    do_DELETE = do_GET = do_HEAD = do_PATCH = do_POST = do_PUT = forward
 
 
 class HeldRun(WebServer):

@@ -97,7 +97,7 @@ def test_a_backup_in_another_location_is_restored_from_there(client, article, ba
     assert client.schema.exists(article)
 
 
-@pytest.mark.only("1.39")
+@pytest.mark.since("1.32", usually=["1.39"])
 @pytest.mark.not_for("1.39_without_graphql", reason="backups don't use GraphQL")
 def test_a_restore_follows_an_alias_of_the_user(client, article, name, backup_id):
     client.schema.create_class({"class": f"{name}Blue"})
@@ -112,7 +112,7 @@ def test_a_restore_follows_an_alias_of_the_user(client, article, name, backup_id
     assert (excluding["classes"], including["classes"]) == ([article], [f"{name}Blue"])
 
 
-@pytest.mark.only("1.39")
+@pytest.mark.since("1.32", usually=["1.39"])
 @pytest.mark.not_for(*local_mode.BACK_ENDS, reason="it has one location")
 @pytest.mark.not_for("1.39_without_graphql", reason="backups don't use GraphQL")
 def test_a_name_is_excluded_from_backups_before_and_after_it_became_an_alias(client, article, name, tmp_path):
@@ -130,7 +130,7 @@ def test_a_name_is_excluded_from_backups_before_and_after_it_became_an_alias(cli
         assert restored["classes"] == [article]
 
 
-@pytest.mark.only("1.30", "1.39")
+@pytest.mark.since("1.30", usually=["1.30", "1.39"])
 @pytest.mark.not_for("1.39_without_graphql", reason="backups don't use GraphQL")
 def test_only_newer_servers_save_the_objects_of_inactive_tenants(client, back_end, make_class, backup_id):
     notes, tenants = make_class(multiTenancyConfig={"enabled": True}), ["anna", "ben"]
@@ -146,7 +146,7 @@ def test_only_newer_servers_save_the_objects_of_inactive_tenants(client, back_en
 
     with_objects = [tenant for tenant in tenants if stored(client, notes, tenant=tenant)]
     assert saved["status"] == "SUCCESS"
-    assert with_objects == (["anna"] if back_end.version == "1.30" else tenants)
+    assert with_objects == (["anna"] if back_end.version < "1.35" else tenants)
 
 
 @pytest.mark.only("1.24")

@@ -11,7 +11,7 @@ from weaviate.exceptions import MigrationError, WeaviateGraphQLError
 from weaviate.warnings import WeaviateWarning
 
 pytestmark = [
-    pytest.mark.only("1.39"),
+    pytest.mark.since("1.35", usually=["1.39"]),
     pytest.mark.not_for("1.39_without_graphql", reason="each migration takes seconds"),
     pytest.mark.not_for("file", "reopened", "http", "http_without_graphql", reason="one form of local mode is enough"),
 ]

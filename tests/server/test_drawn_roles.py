@@ -10,7 +10,7 @@ import pytest
 import weaviate
 from tests.server.roles_guide import SETTINGS
 from tests.support.definitions import typed
-from tests.support.servers import NEWEST
+from tests.support.servers import since
 from weaviate import Tenant
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.rbac import Permissions
@@ -87,7 +87,7 @@ def is_accepted(call):
     return True
 
 
-@pytest.fixture(scope="module", params=["1.39", NEWEST])
+@pytest.fixture(scope="module", params=since("1.38"))
 def admin(request, server):
     """The root user of a server with the classes. Each has all tenants, and an alias that starts with "To"."""
     with weaviate.Client(server(request.param, SETTINGS).url, weaviate.AuthApiKey("root-key")) as client:

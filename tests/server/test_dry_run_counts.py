@@ -6,7 +6,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.support.servers import NEWEST
+from tests.support.servers import NEWEST, since
 from weaviate._server.replicas import MatchesOnAnyReplica
 
 SPELLINGS = [str, str.upper, str.title, lambda uuid: uuid.replace("-", ""), "{{{}}}".format, "urn:uuid:{}".format]
@@ -21,7 +21,7 @@ def uuids_by_parts(matches):
     return uuids
 
 
-@pytest.mark.parametrize("version", ["1.24", "1.30", NEWEST])
+@pytest.mark.parametrize("version", since("1.24", usually=["1.24", "1.30", NEWEST]))
 def test_all_spellings_are_listed_and_counted_also_while_read_only(server, version):
     url = server(version, {"QUERY_MAXIMUM_RESULTS": "5"}).url
     with weaviate.Client(url) as client, httpx.Client(trust_env=False) as http:

@@ -10,7 +10,7 @@ import weaviate
 from tests.search import modules
 from tests.search.program_parts import built, remove, wait_for_vectors, without_definitions, write
 from tests.support.definitions import prop
-from tests.support.servers import NEWEST
+from tests.support.servers import NEWEST, since
 
 NO_CLEAN_UP = {"OBJECTS_TTL_DELETE_SCHEDULE": "0 0 1 1 *"}
 APIS = pytest.mark.parametrize("api", ["auto", "graphql"])
@@ -158,7 +158,7 @@ def test_complete_answers_of_hfresh_do_not_warn(server, api):
 
 
 @APIS
-@pytest.mark.parametrize("version", ["1.39", NEWEST])
+@pytest.mark.parametrize("version", since("1.38"))
 def test_repaired_counts_have_the_expired_objects_but_not_the_deleted_ones(server, version, api):
     place = {"latitude": 52, "longitude": 4}
     area = {"geoCoordinates": place, "distance": {"max": 100}}
@@ -205,7 +205,7 @@ def test_missing_groups_warn_without_the_class_although_the_best_result_has_expi
 
 
 @APIS
-@pytest.mark.parametrize("version", ["1.39", NEWEST, "local"])
+@pytest.mark.parametrize("version", [*since("1.38"), "local"])
 def test_expired_objects_take_no_place_in_the_groups_of_a_hybrid_search(server, version, api):
     with connected(":memory:" if version == "local" else server(version, env=NO_CLEAN_UP).url, api) as client:
         name = create(client, [row | {"price": n % 2} for n, row in enumerate(fan(4))], {0, 1})

@@ -19,7 +19,7 @@ from tests.server.roles_guide import SETTINGS
 from tests.support.cluster import CLASS, ClusterNode
 from tests.support.definitions import prop
 from tests.support.expiring_classes import DAY, NO_CLEAN_UP, create, definition, numbers, store, typed, uuid_of
-from tests.support.servers import NEWEST, NEWEST_CACHED
+from tests.support.servers import NEWEST, NEWEST_CACHED, since
 from tests.support.stand_ins import ScriptedLocalMode
 from weaviate.connect.transport import Response
 from weaviate.exceptions import ObjectAlreadyExistsException
@@ -31,7 +31,7 @@ pytestmark = pytest.mark.filterwarnings("error")
 ROOT = weaviate.AuthApiKey("root-key")
 STARTS = pytest.mark.parametrize("start", ["until", "_creationTimeUnix", "_lastUpdateTimeUnix"])
 # Over GraphQL, a key must be allowed to read all class definitions.
-WITH_MESSAGES = pytest.mark.parametrize("url", ["1.39", NEWEST], indirect=True)
+WITH_MESSAGES = pytest.mark.parametrize("url", since("1.38"), indirect=True)
 NOT_RENEWED = pytest.mark.parametrize("start", ["until", "_creationTimeUnix"])
 
 
@@ -55,7 +55,7 @@ def url_of(server, version):
     return server(version, env=SETTINGS | NO_CLEAN_UP).url
 
 
-@pytest.fixture(params=["1.37", "1.39", NEWEST])
+@pytest.fixture(params=since("1.35"))
 def url(request, server):
     return url_of(server, request.param)
 
@@ -68,7 +68,10 @@ def admin(url):
 
 @pytest.fixture(
     params=[
-        pytest.param(("1.37", "graphql"), marks=pytest.mark.starts_server("1.37")),
+        *(
+            pytest.param((each, "graphql"), marks=pytest.mark.starts_server(each))
+            for each in since("1.35", usually=["1.37"])
+        ),
         pytest.param((NEWEST, "auto"), marks=pytest.mark.starts_server(NEWEST)),
         ("local", "auto"),
     ],

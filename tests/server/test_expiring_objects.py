@@ -7,12 +7,12 @@ from uuid import uuid4
 import pytest
 
 import weaviate
-from tests.support.servers import NEWEST
+from tests.support.servers import since
 
 DAY = 86_400
 
 
-@pytest.fixture(params=["1.37", "1.39", NEWEST])
+@pytest.fixture(params=since("1.35"))
 def client(request, server):
     env = {"OBJECTS_TTL_DELETE_SCHEDULE": "@every 1s", "OBJECTS_TTL_MINIMUM_DEFAULT_TTL": "0s"}
     with weaviate.Client(server(request.param, env=env).url) as client:

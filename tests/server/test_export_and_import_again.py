@@ -9,7 +9,7 @@ from tests.support.pages import PAGES
 from weaviate.cli.command_line import main
 
 pytestmark = [
-    pytest.mark.only("1.39"),
+    pytest.mark.since("1.35", usually=["1.39"]),
     pytest.mark.not_for("memory", "file", "reopened", reason="the command needs a URL"),
 ]
 

@@ -8,7 +8,7 @@ import pytest
 import weaviate
 from tests.support import expiring_classes
 from tests.support.definitions import prop, uid
-from tests.support.servers import NEWEST, WITHOUT_GRAPHQL
+from tests.support.servers import NEWEST, WITHOUT_GRAPHQL, since
 from weaviate.exceptions import QueryValueError
 
 SIZE = 180
@@ -131,7 +131,7 @@ def test_first_and_count_agree_with_the_pages(client, make_class, layout):
     check_random_queries(client, expiring_classes.typed(client.schema.get(name)), seed=layout)
 
 
-@pytest.mark.parametrize("version", ["1.39", NEWEST])
+@pytest.mark.parametrize("version", since("1.35", usually=["1.39", NEWEST]))
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_first_and_count_leave_out_expired_objects(server, version, layout):
     with weaviate.Client(server(version, env=expiring_classes.NO_CLEAN_UP).url) as client:

@@ -6,9 +6,9 @@ import pytest
 
 import weaviate
 from tests.support.definitions import prop, uid
-from tests.support.servers import NEWEST
+from tests.support.servers import since
 
-pytestmark = pytest.mark.parametrize("version", ["1.39", NEWEST])
+pytestmark = pytest.mark.parametrize("version", since("1.38"))
 
 NAME = "Shop"
 FARTHEST = 1200

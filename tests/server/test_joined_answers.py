@@ -12,7 +12,7 @@ from tests.support.filtered_writes import where
 from weaviate.util import generate_uuid5
 from weaviate.warnings import WeaviateWarning
 
-pytestmark = pytest.mark.only("1.37", "1.39")
+pytestmark = pytest.mark.since("1.35", usually=["1.37", "1.39"])
 
 
 class WatchedTransport(httpx2.HTTPTransport):

@@ -13,7 +13,7 @@ import pytest
 import weaviate
 from tests.search import modules
 from tests.search.comparison import difference
-from tests.support.servers import NEWEST, NEWEST_CACHED
+from tests.support.servers import NEWEST, NEWEST_CACHED, since
 from weaviate._core.arguments import release_numbers
 from weaviate._core.server_faults import REFERENCE_AFTER_MODULE
 from weaviate.connect.encoding import ServerUrl
@@ -23,8 +23,7 @@ from weaviate.gateway import Gateway
 OBJECTS = 260
 RERANK = 'rerank(property: "title", query: "tides") { score }'
 WAYS = [
-    "1.30",
-    NEWEST,
+    *since("1.30", usually=["1.30", NEWEST]),
     f"{NEWEST} by GraphQL",
     f"{NEWEST_CACHED} without GraphQL",
     f"{NEWEST_CACHED} without GraphQL by the gateway",

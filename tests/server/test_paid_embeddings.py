@@ -6,7 +6,7 @@ import pytest
 
 import weaviate
 from tests.search.modules import embedding
-from tests.support.servers import NEWEST
+from tests.support.servers import NEWEST, since
 from tests.support.stand_ins import answer, serving
 from weaviate.util import generate_uuid5
 
@@ -70,7 +70,7 @@ class Notes:
         return self.client.data_object.get_by_id(A, class_name="Note", with_vector=True, tenant=self.tenant)
 
 
-@pytest.fixture(params=["1.30", NEWEST])
+@pytest.fixture(params=since("1.30", usually=["1.30", NEWEST]))
 def notes(request, server, provider):
     with weaviate.Client(server(request.param, {"ENABLE_MODULES": "text2vec-ollama"}).url) as client:
         client.batch.configure(callback=None)

@@ -11,7 +11,7 @@ import weaviate
 from tests.server.roles_guide import GUIDE, SETTINGS
 from tests.support.blocking_facade import blocking_client
 from tests.support.pages import blocks, provide_library, shown_output
-from tests.support.servers import NEWEST
+from tests.support.servers import NEWEST, since
 from weaviate.exceptions import (
     BackupFailedException,
     ServerTooOldError,
@@ -23,7 +23,7 @@ from weaviate.rbac import CurrentUser, Permissions, Role, RoleMember
 ALL = {"create": True, "read": True, "update": True, "delete": True}
 
 
-@pytest.fixture(params=["1.30", NEWEST, f"{NEWEST}_asyncio"])
+@pytest.fixture(params=[*since("1.30", usually=["1.30", NEWEST]), f"{NEWEST}_asyncio"])
 def admin(request, server):
     connect = blocking_client if "asyncio" in request.param else weaviate.Client
     with connect(
@@ -37,8 +37,8 @@ def name():
     return f"n{uuid4().hex}"
 
 
-def is_new(client):
-    return client.get_meta()["version"].startswith(NEWEST)
+def version_of(client):
+    return client.get_meta()["version"][:4]
 
 
 def who_has(key, admin):
@@ -80,10 +80,11 @@ def test_every_permission_reads_back_as_it_was_written(admin, name):
         *Permissions.nodes(),
         *Permissions.nodes("Note"),
     ]
-    if is_new(admin):
+    if version_of(admin) >= "1.33":
         permissions += Permissions.aliases("Latest", class_name="Note", **ALL)
         permissions += Permissions.groups("support", read=True, assign_and_revoke=True)
         permissions += Permissions.replication("Note", shard="one", **ALL)
+    if version_of(admin) >= "1.38":
         permissions += Permissions.mcp(read=True) + Permissions.namespaces("*")
 
     admin.roles.create(name, permissions)
@@ -179,7 +180,7 @@ def test_a_key_that_may_read_only_data_reads_vectors(admin, name, vector):
     assert anna.data_object.get_by_id(UUID(int=1), class_name=notes, tenant="anna", with_vector=True) is None
 
 
-@pytest.mark.parametrize("version", ["1.39", NEWEST])
+@pytest.mark.parametrize("version", since("1.38"))
 @pytest.mark.parametrize("reads_class", [True, False])
 def test_a_key_for_one_tenant_gets_past_a_page_of_expired_objects(server, name, version, reads_class):
     url = server(version, SETTINGS).url
@@ -381,7 +382,7 @@ def test_a_group_gets_and_loses_roles(admin, name):
 
     admin.users.groups.assign_roles(group, name)
 
-    if not is_new(admin):
+    if version_of(admin) < "1.32":
         with pytest.raises(ServerTooOldError, match=r"1\.32"):
             admin.users.groups.get_roles(group)
         return

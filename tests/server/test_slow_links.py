@@ -33,7 +33,7 @@ def count_of(client, name):
 
 
 @with_both_clients
-@pytest.mark.only("1.24", servers.NEWEST)
+@pytest.mark.since("1.24", usually=["1.24", servers.NEWEST])
 def test_everyday_calls_work_from_far_away(weaviate_server, articles, connect_to):
     uuid = generate_uuid5("moon")
     low = {"path": ["number"], "operator": "LessThan", "valueInt": 3}

@@ -13,7 +13,7 @@ import pytest
 import weaviate
 from tests.server.roles_guide import GUIDE, SETTINGS_OF_THE_GUIDE
 from tests.support.definitions import prop, uid
-from tests.support.servers import NEWEST
+from tests.support.servers import since
 from weaviate.rbac import Permissions
 
 FIRST = {"path": ["n"], "operator": "LessThan", "valueInt": 1}
@@ -264,7 +264,7 @@ def test_the_table_has_a_row_for_each_task():
 
 
 @pytest.mark.parametrize("title", TASKS)
-@pytest.mark.parametrize("version", ["1.39", NEWEST])
+@pytest.mark.parametrize("version", since("1.38"))
 def test_a_task_needs_exactly_the_permissions_of_its_row(server, version, title):
     url, listed = server(version, SETTINGS_OF_THE_GUIDE).url, table()[title]
     tenants = ["anna"] if "tenant" in title else [None, "anna"]

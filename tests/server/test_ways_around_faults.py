@@ -209,7 +209,7 @@ def test_an_ascending_sort_causes_no_shard_error_if_the_class_can_be_read(
     assert proxy.has_shard_error == has_shard_error
 
 
-@pytest.mark.only("1.24", "1.37")
+@pytest.mark.since("1.24", usually=["1.24", "1.37"])
 def test_the_example_of_a_consistency_level_runs_on_a_class_without_replicas(client, make_class, tmp_path):
     page = ROOT / "docs" / "reference" / "query-rules.md"
     [example] = (text for _, code in blocks(page) if "with_consistency_level" in (text := "\n".join(code)))

@@ -19,7 +19,7 @@ SETTINGS = [{}, {"validation": "schema"}, {"query_api": "search"}, {"query_api":
 
 def settings_for(version, env):
     """Return the settings of clients that a server with this version and environment can answer."""
-    is_missing = {"graphql": "DISABLE_GRAPHQL" in env, "search": version == "1.37"}
+    is_missing = {"graphql": "DISABLE_GRAPHQL" in env, "search": version < "1.38"}
     return [each for each in SETTINGS if not is_missing.get(each.get("query_api"))]
 
 

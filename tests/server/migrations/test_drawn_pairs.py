@@ -12,12 +12,13 @@ from tests.server.migrations.class_pairs import Pair
 from tests.server.migrations.pair_runs import EXPECTED_WARNINGS, FINISHED, check_migration
 from tests.server.migrations.two_models import DIMENSIONS
 from tests.support import local_mode
-from tests.support.servers import NEWEST
+from tests.support.servers import VERSIONS
 from weaviate.local import HashingVectorizer
 
 pytestmark = pytest.mark.filterwarnings(f"ignore:{EXPECTED_WARNINGS}")
 
-SEEDS = {"1.24": [0, 1], "1.30": [2, 3], "1.37": [4, 5], "1.39": [6, 7], NEWEST: [8, 9, 10]}
+SEEDS = {"1.24": [0, 1], "1.30": [2, 3], "1.37": [4, 5], "1.39": [6, 7]}
+OTHER_SEEDS = [8, 9, 10]
 
 
 @pytest.fixture
@@ -32,7 +33,9 @@ def loses_a_target_before_its_refill(pair):
     return pair.links == "mutual" and keeps_shelves and pair.has_idle_tenant and pair.late_property is not None
 
 
-@pytest.mark.parametrize(("version", "seed"), [(version, seed) for version in SEEDS for seed in SEEDS[version]])
+@pytest.mark.parametrize(
+    ("version", "seed"), [(version, seed) for version in VERSIONS for seed in SEEDS.get(version, OTHER_SEEDS)]
+)
 def test_a_pair_is_migrated_on_a_server(server, models, version, seed):
     with weaviate.Client(server(version, models.server_settings(version)).url) as client:
         assert check_migration(client, Pair(seed, version, models)) == FINISHED

@@ -4,7 +4,7 @@ import pytest
 
 import weaviate
 from tests.support.definitions import ONE, TWO, prop, stored
-from tests.support.servers import with_roles
+from tests.support.servers import since, with_roles
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import MigrationError
 from weaviate.rbac import Permissions
@@ -96,7 +96,7 @@ def test_a_class_that_indexes_null_states_stays_until_a_deleted_tenant_is_added(
     assert library.books() == [(7, 0), (7, 1)]
 
 
-@pytest.mark.parametrize("version", ["1.30", "1.39"])
+@pytest.mark.parametrize("version", since("1.30", usually=["1.30", "1.39"]))
 def test_tenants_that_a_role_hides_do_not_count_as_deleted(server, version):
     url = server(version, with_roles({"root": "root-key", "deploy": "deploy-key"})).url
     everything = {"create": True, "read": True, "update": True, "delete": True}
