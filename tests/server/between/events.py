@@ -8,6 +8,8 @@ from tests.server.combinations.workbench import messages
 from tests.support.stand_ins import URL, answer
 from weaviate.exceptions import WeaviateBaseError
 
+LOOKUPS = "/v1/aliases", "/v1/schema"
+
 
 class Write(NamedTuple):
     """Another program stores the object with this number, or deletes it if `values` is None."""
@@ -66,8 +68,11 @@ class Outcome:
     @property
     def gaps(self):
         """The positions that follow a request for objects. No write changes the response to a lookup of the schema."""
-        lookups = "/v1/aliases", "/v1/schema"
-        return [position for position, last in enumerate(self.requests[:-1], 2) if not last.target.startswith(lookups)]
+        return [position for position, last in enumerate(self.requests[:-1], 2) if not last.target.startswith(LOOKUPS)]
+
+    @property
+    def requests_for_objects(self):
+        return [request for request in self.requests if not request.target.startswith((*LOOKUPS, "/v1/meta"))]
 
 
 def attempt(transport, call, events=(), *, is_warm=False):
