@@ -1,7 +1,7 @@
 """Make each call on three nodes of which one is down.
 
     python -m tests.programs.calls_with_node_down VERSION [SCENARIO...]
-    python -m tests.programs.calls_with_node_down VERSION --unreplicated
+    python -m tests.programs.calls_with_node_down VERSION --unreplicated [--jobs NAME...]
 
 All calls start in the first second after a follower or the leader was killed or frozen, before the cluster has noticed
 it. Each is made twice at once: by a default client, and with `repairs=False` and no progress bar. The first may take
@@ -10,7 +10,7 @@ Deletions need the leader with `repairs=False`, so their second call is a bare m
 An exact delete compares the replicas, for which the server itself waits 30 seconds for a frozen node.
 
 With `--unreplicated`, the classes have no replicas, and a node is shut down or killed at drawn moments of each job. A job
-must reach all objects, or say that it failed. See `drawn_outages.py`. This needs Ray.
+must reach all objects, or say that it failed. See `drawn_outages.py`. The job `RayRead` needs Ray.
 
 `failed_calls` is the last part of `ledger_on_cluster`. It checks the results at QUORUM, after the cluster has noticed
 the loss. Its calls are those that weaviate-client 4 can make then, by its names. Each has a class of its own, so that
@@ -32,6 +32,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 import weaviate
+from tests.programs import unreplicated_jobs
 from tests.programs.drawn_outages import check_outages
 from tests.programs.three_nodes import NODES, ThreeNodes
 from weaviate.connect import message_api
@@ -400,10 +401,12 @@ def check_scenario(cluster, scenario):
 
 
 def main():
+    jobs = {kind.__name__: kind for kind in unreplicated_jobs.JOBS}
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("version")
     parser.add_argument("scenarios", nargs="*", help=f"some of {', '.join(SCENARIOS)}. The default is all")
     parser.add_argument("--unreplicated", action="store_true", help="run jobs on classes without replicas instead")
+    parser.add_argument("--jobs", nargs="+", choices=jobs, default=[*jobs], help="with --unreplicated: only these")
     parser.add_argument("--outages", type=int, default=20, help="with --unreplicated: the number for each job")
     parser.add_argument("--first", type=int, default=0, help="with --unreplicated: the first seed")
     arguments = parser.parse_args()
@@ -414,7 +417,8 @@ def main():
     warnings.simplefilter("ignore")
     logging.disable()
     if arguments.unreplicated:
-        sys.exit(bool(check_outages(arguments.version, arguments.outages, arguments.first)))
+        kinds = [jobs[name] for name in arguments.jobs]
+        sys.exit(bool(check_outages(arguments.version, kinds, arguments.outages, arguments.first)))
     with tempfile.TemporaryDirectory() as folder, ThreeNodes(arguments.version, folder) as cluster:
         with weaviate.Client(cluster.urls[_leader(cluster)]) as client:  # a follower may lag behind its own changes
             client.schema.create_class({"class": "Source", "replicationConfig": {"factor": 3}})

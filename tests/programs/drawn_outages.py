@@ -9,14 +9,14 @@ import threading
 import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, suppress
+from contextlib import closing, nullcontext, suppress
 from http.client import HTTPConnection
 from pathlib import Path
 from random import Random
 
 import weaviate
 from tests.programs.three_nodes import NODES, ThreeNodes
-from tests.programs.unreplicated_jobs import JOBS, SETTINGS, ReportedFailureError
+from tests.programs.unreplicated_jobs import SETTINGS, RayRead, ReportedFailureError
 from tests.support import ray_cluster
 from tests.support.web_servers import QuietHandler, WebServer, running
 from weaviate.exceptions import WeaviateBaseError
@@ -160,15 +160,15 @@ def check_outage(cluster, steps, seed):
     return outcomes
 
 
-def check_outages(version, outages, seed):
-    """Let each job meet this number of outages, and return how often a job reported success for a part."""
+def check_outages(version, kinds, outages, seed):
+    """Let each kind of job meet this number of outages, and return how often a job reported success for a part."""
     with (
         tempfile.TemporaryDirectory() as folder,
-        ray_cluster.running(),
+        ray_cluster.running() if RayRead in kinds else nullcontext(),
         ThreeNodes(version, folder, settings=SETTINGS) as cluster,
         weaviate.Client(cluster.urls[0]) as client,
     ):
-        jobs = [kind(client, Path(folder)) for kind in JOBS]
+        jobs = [kind(client, Path(folder)) for kind in kinds]
         for job in jobs:
             job.create()
         steps = {job: count_steps(cluster, job) for job in jobs}
