@@ -80,7 +80,7 @@ def test_every_permission_reads_back_as_it_was_written(admin, name):
         *Permissions.nodes(),
         *Permissions.nodes("Note"),
     ]
-    if version_of(admin) >= "1.33":
+    if version_of(admin) >= "1.32":
         permissions += Permissions.aliases("Latest", class_name="Note", **ALL)
         permissions += Permissions.groups("support", read=True, assign_and_revoke=True)
         permissions += Permissions.replication("Note", shard="one", **ALL)
