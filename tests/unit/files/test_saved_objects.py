@@ -46,6 +46,19 @@ def test_named_vectors_come_back(books):
     assert stored(books.client, "Book", "vectors") == {uid(1): vectors}
 
 
+@pytest.mark.parametrize("is_file", [True, False], ids=["file", "list"])
+@pytest.mark.parametrize(
+    ("option", "vector"), [("vector", [0.5, 0.25]), ("_additional.vector", [0.5, 0.25]), ("vectors.plot", [3, 4])]
+)
+def test_the_option_vector_names_a_vector_of_the_object(books, is_file, option, vector):
+    saved = [TIDES | {"vectors": {"plot": [3, 4]}}]
+    source = books.file("books.json", json.dumps(saved)) if is_file else saved
+
+    books.client.batch.import_objects(source, "Book", vector=option)
+
+    assert books.contents() == {uid(1): ({"title": "Tides"}, vector)}
+
+
 def test_a_single_object_is_no_wrapper_around_its_lists(books, caplog):
     properties = {"chapters": [{"title": "Ebb"}, {"title": "Flood"}]}
 
