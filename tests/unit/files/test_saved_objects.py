@@ -110,7 +110,12 @@ def test_the_command_imports_a_failed_object_after_its_correction(books, tmp_pat
 
 @pytest.mark.parametrize(
     ("more", "options"),
-    [({"type": "Feature"}, {}), ({}, {"columns": ["properties"]}), ({}, {"rename": {"class": None}})],
+    [
+        ({"type": "Feature"}, {}),
+        ({}, {"columns": ["properties"]}),
+        ({}, {"rename": {"class": None}}),
+        ({}, {"uuid": "properties.title"}),
+    ],
 )
 def test_geojson_and_chosen_columns_keep_their_nested_properties(books, more, options):
     books.load(books.file("books.json", json.dumps([TIDES | more])), **options)
