@@ -4,6 +4,7 @@ from contextlib import contextmanager
 from uuid import UUID
 
 import httpx2
+import pydantic
 import pytest
 import vcr
 
@@ -74,6 +75,26 @@ def test_a_cassette_without_the_checks_plays(job, shards, is_asyncio, version, t
 
     with vcr.use_cassette(tmp_path / "old.yaml") as cassette:
         assert run(job, url, is_asyncio=is_asyncio) == recorded
+        assert cassette.all_played
+
+
+def test_a_cassette_without_the_look_up_for_computed_fields_plays(tmp_path):
+    class Note(pydantic.BaseModel):
+        title: str
+
+        @pydantic.computed_field
+        def length(self) -> int:
+            return len(self.title)
+
+    def update(url, note):
+        with weaviate.Client(url, transport=httpx2.HTTPTransport()) as client:
+            client.data_object.update(note, "Note", UUID(int=1))
+
+    with server_with_notes("1.39.0", 1) as url, vcr.use_cassette(tmp_path / "old.yaml"):
+        update(url, {"title": "Gulls"})
+
+    with vcr.use_cassette(tmp_path / "old.yaml") as cassette:
+        update(url, Note(title="Gulls"))
         assert cassette.all_played
 
 
