@@ -91,7 +91,7 @@ def asks_for_prompt(arguments: Mapping[str, Any]) -> bool:
     return any(each.get("debug") for each in arguments.values() if is_object(each))
 
 
-def _module_fields(result: Row | RowGroup, *, shows_prompt: bool) -> dict[str, Any]:
+def _module_fields(result: Row | RowGroup, *, shows_prompt: bool = False) -> dict[str, Any]:
     """Return the `_additional` fields `rerank` and `generate` of a result. A field without a value is left out."""
     found: dict[str, Any] = {} if result.rerank_score is None else {"rerank": [{"score": result.rerank_score}]}
     if texts := result.generated:
