@@ -90,6 +90,7 @@ def test_local_mode_has_the_prompt_and_no_metadata(model, provider, api):
         prompt: str = require(model.additional.generate.prompt)
 
     client = weaviate.Client(":memory:", generator=echo_generator, additional_config=weaviate.Config(query_api=api))
+    client.schema.create_class(DEFINITION | {"moduleConfig": {"generative-mistral": {}}})
     client.data_object.create({"title": "tides"}, "Billed")
     query = client.query.get(model).with_generate("On {title}", provider=provider, **DETAILS)
 
@@ -98,3 +99,11 @@ def test_local_mode_has_the_prompt_and_no_metadata(model, provider, api):
     assert tuple(generated) == ("On tides", None, None)
     assert (generated.prompt, generated.metadata) == ("On tides", None)
     assert query.into(Asked).do() == [Asked("On tides")]
+
+
+def test_local_mode_needs_a_provider_as_a_server_does(model):
+    client = weaviate.Client(":memory:", generator=echo_generator)
+    client.schema.create_class(DEFINITION)
+
+    with pytest.raises(QueryValueError, match="Billed names no generative module"):
+        client.query.get(model).with_generate("On {title}", metadata=True).do()
