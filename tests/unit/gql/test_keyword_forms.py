@@ -148,6 +148,7 @@ def test_the_stub_of_boosts_has_the_real_parameters():
         (lambda query: query.with_near_vectors({"plot": []}), "vectors['plot'] is an empty vector"),
         (lambda query: query.with_near_vectors({"plot": [1]}, weights=WEIGHTS), "name the same ones"),
         (lambda query: query.with_near_vectors({"plot": [1]}, weights={"plot": [1, 2]}), "has 2 numbers"),
+        (lambda query: query.with_near_vector({"cover": [1], "plot": [2]}), "use with_near_vectors"),
         (lambda query: query.with_boost({"conditions": [LIKES], "weight": 0.1}, weight=0.2), "contradicts"),
         (lambda query: query.with_boost({"conditions": [LIKES]}, LIKES), "or one dict"),
         (lambda query: query.with_boost([LIKES]), "as separate arguments"),
