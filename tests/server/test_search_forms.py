@@ -129,3 +129,16 @@ def test_a_typed_query_has_a_profile_and_checks_its_vectors(client, name, tmp_pa
         client.query.get(model).with_near_vectors({"plots": V})
     with pytest.raises(QueryValueError, match="no named vector 'plots'"):
         client.query.get(model).with_hybrid("sea", weights={"plots": 1})
+
+
+def test_fewer_words_than_the_minimum_find_nothing(get):
+    assert titles(get().with_bm25("spring", minimum_match=2)) == []
+
+
+def test_a_distance_limits_the_combined_distance(get):
+    vectors = {"cover": V, "plot": W}
+    sums = distances(get().with_near_vectors(vectors, combine="sum"))
+
+    within = get().with_near_vectors(vectors, combine="sum", distance=sums.max() - 0.001)
+
+    assert set(TITLES) - set(titles(within)) == {TITLES[sums.argmax()]}
