@@ -304,6 +304,7 @@ def _waits_take_no_time(monkeypatch):
     monkeypatch.setattr(asyncio, "sleep", lambda _: sleep(0))
     monkeypatch.setitem(weaviate.connect.Connection.__init__.__kwdefaults__, "sleep", lambda _: None)
     monkeypatch.setattr("weaviate._server.shard_check._TRUSTED_SECONDS", 600)  # the same counts on a slow machine
+    monkeypatch.setattr("weaviate._server.shard_check._LATE_SECONDS", 600)
 
 
 @contextmanager
