@@ -114,7 +114,7 @@ def test_the_command_imports_a_failed_object_after_its_correction(books, tmp_pat
         ({"type": "Feature"}, {}),
         ({}, {"columns": ["properties"]}),
         ({}, {"rename": {"class": None}}),
-        ({}, {"uuid": "properties.title"}),
+        ({"properties": {"title": "Tides", "key": 7}}, {"uuid": "properties.key"}),
     ],
 )
 def test_geojson_and_chosen_columns_keep_their_nested_properties(books, more, options):
