@@ -117,6 +117,7 @@ def test_a_boost_reorders_the_results(get):
         assert titles(get().with_bm25(TITLES[0]).with_boost(condition, weight=1, depth=50)) == TITLES[::-1]
 
 
+@pytest.mark.not_on("reopened", reason="this form gets GraphQL, where local mode has no query profile")
 def test_a_typed_query_has_a_profile_and_checks_its_vectors(client, name, tmp_path):
     model = getattr(generated_module(tmp_path / "form_models.py", {"classes": [client.schema.get(name)]}), name)
 
