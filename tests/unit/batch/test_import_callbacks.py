@@ -106,6 +106,20 @@ def test_a_later_block_still_keeps_the_callback_as_in_v3(client):
     assert texts(seen) == ["block", "later"]
 
 
+def test_an_import_in_its_own_block_gets_no_callback_of_an_earlier_request_in_the_same_thread(client):
+    seen = []
+
+    def later_request():
+        with client.batch():
+            run_jobs(client)
+
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(run_block, client, seen).result()
+        pool.submit(later_request).result()
+
+    assert texts(seen) == ["block"]
+
+
 def test_a_task_shares_its_callback_with_its_children_until_its_block_ends():
     seen = []
 
