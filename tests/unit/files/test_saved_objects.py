@@ -59,6 +59,14 @@ def test_the_option_vector_names_a_vector_of_the_object(books, is_file, option, 
     assert books.contents() == {uid(1): ({"title": "Tides"}, vector)}
 
 
+def test_the_option_vector_keeps_the_vectors_of_whole_objects_beside_flat_rows(books):
+    rows = [TIDES, {"id": uid(2), "title": "Waves", "vector": [1, 2]}]
+
+    books.client.batch.import_objects(books.file("books.json", json.dumps(rows)), "Book", vector="vector")
+
+    assert stored(books.client, "Book", "vector") == {uid(1): [0.5, 0.25], uid(2): [1, 2]}
+
+
 def test_a_single_object_is_no_wrapper_around_its_lists(books, caplog):
     properties = {"chapters": [{"title": "Ebb"}, {"title": "Flood"}]}
 
