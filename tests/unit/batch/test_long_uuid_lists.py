@@ -59,12 +59,17 @@ IN_BASEL = {
 LAST_FIVE = {"path": ["number"], "operator": "GreaterThanEqual", "valueInt": 85}
 NO_NOTE = {"path": ["note"], "operator": "IsNull", "valueBoolean": True}
 CHILDREN = {"path": ["parent", "Depot", "number"], "operator": "Equal", "valueInt": 0}
+CHILDREN_BY_UUID = among([UUIDS[0]]) | {"path": ["parent", "Depot", "id"]}
+SOME_NUMBERS = {"path": ["number"], "operator": "ContainsAny", "valueInt": [0, 89]}
 FILTERS = {
     "an area": (IN_BASEL, {*UUIDS[::3]}),
     "outside an area": (joined("Not", IN_BASEL), {*UUIDS} - {*UUIDS[::3]}),
     "an area or a range": (joined("Or", IN_BASEL, LAST_FIVE), {*UUIDS[::3], *UUIDS[85:]}),
     "an area and a null": (joined("And", IN_BASEL, NO_NOTE), {*UUIDS[::3]}),
     "a list": (among(UUIDS[:80]), {*UUIDS[:80]}),
+    "a list of strings": ({"path": ["id"], "operator": "ContainsAny", "valueString": UUIDS[:80]}, {*UUIDS[:80]}),
+    "a list or some numbers": (joined("Or", among(UUIDS[:80]), SOME_NUMBERS), {*UUIDS[:80], UUIDS[89]}),
+    "a list or the children of a list": (joined("Or", among(UUIDS[:70]), CHILDREN_BY_UUID), {*UUIDS} - {*UUIDS[72::3]}),
     "lists that overlap": (joined("Or", among(UUIDS[:50]), among(UUIDS[30:80])), {*UUIDS[:80]}),
     "two exclusions": (
         joined("And", among(UUIDS[:30], "ContainsNone"), among(UUIDS[60:], "ContainsNone")),
@@ -90,6 +95,41 @@ def test_a_delete_reaches_and_reports_each_match_once(name, query_api):
     assert sorted(item["id"] for item in results["objects"]) == sorted(matches)
     assert preview["match"] == deletion["match"]
     assert deletion["match"]["where"]["operator"] == where["operator"]
+
+
+@pytest.mark.parametrize("output", ["minimal", "verbose"])
+def test_the_parts_of_a_delete_give_the_response_of_one_request(output):
+    def response(most_bytes):
+        proxy = Proxy()
+        with depots(proxy, query_api="graphql") as client:
+            proxy.most_bytes = most_bytes
+            deletion = client.batch.delete_objects("Depot", among(UUIDS), output=output)
+        if output == "verbose":
+            deletion["results"]["objects"].sort(key=lambda item: item["id"])
+        return deletion["match"]["class"], deletion["output"], deletion["results"]
+
+    assert response(most_bytes=2500) == response(most_bytes=None)
+
+
+def test_a_failure_in_an_early_part_is_counted():
+    class OneFailure(Proxy):
+        has_failed = False
+
+        def script(self, request, send):
+            response = super().script(request, send)
+            if self.has_failed or b'"dryRun":false' not in (request.content or b"") or response.status_code != 200:
+                return response
+            self.has_failed = True
+            body = json.loads(response.content)
+            failure = {"id": UUIDS[0], "status": "FAILED", "errors": {"error": [{"message": "disk error"}]}}
+            body["results"] |= {"failed": 1, "successful": body["results"]["successful"] - 1, "objects": [failure]}
+            return answer(200, body, **response.headers)
+
+    with depots(OneFailure(), query_api="graphql") as client:
+        results = client.batch.delete_objects("Depot", among(UUIDS))["results"]
+
+    assert (results["matches"], results["successful"], results["failed"]) == (90, 89, 1)
+    assert [item["id"] for item in results["objects"]] == [UUIDS[0]]
 
 
 @pytest.mark.parametrize("name", FILTERS)
