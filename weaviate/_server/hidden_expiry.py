@@ -129,7 +129,7 @@ def declared_expiry(subject: object, connection: BaseConnection) -> JsonObject |
     """Return the definition of a typed class, or of a typed object's class, if its expired objects count as gone."""
     kind = subject if isinstance(subject, type) else type(subject)
     declared: JsonObject | None = getattr(kind, "__expiring__", None)
-    return declared if declared and connection.repairs and not connection.apis.is_mock else None
+    return declared if declared and connection.repairs and not connection.apis.peer.invents_responses else None
 
 
 def current_expiry(
@@ -142,7 +142,7 @@ def current_expiry(
     time in seconds.
     """
     apis = connection.apis
-    if apis.is_mock:
+    if apis.peer.invents_responses:
         return None
     catalog = Catalog.of(connection)
     key = "expiry", name, TimeToLive.hiding(declared)

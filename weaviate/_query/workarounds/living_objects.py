@@ -70,7 +70,7 @@ class LivingObjects(Workaround):
 
     def applies(self, request: ClassRequest) -> bool:
         apis = self.server.connection.apis
-        may_look_up = apis.is_local_mode or not apis.may_be_mock  # a mock may not expect a lookup
+        may_look_up = apis.is_local_mode or not apis.peer.expects_fixed_requests  # a mock may not expect a lookup
         return request.declared is not None or (may_look_up and _reads_class_anyway(request))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
