@@ -42,6 +42,7 @@ from weaviate.exceptions import (
 from weaviate.gateway.limits import Limits, has_more_tokens
 from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.execute import QueryDocument, QueryText
+from weaviate.gql.searches import DEPTH_SEARCHES
 from weaviate.gql.variables import inline_variables
 from weaviate.local.http_server import BodyLimit
 from weaviate.search.fields import SelectedField, document_of
@@ -119,12 +120,17 @@ class _Query:
             except (QueryTypeError, QueryValueError) as error:
                 return {"errors": [{"locations": [], "message": str(error), "path": None}]}
         try:
-            with_depth = self._with_depth(query, names) if "bm25" in self.text or "hybrid" in self.text else None
+            with_depth = self._with_depth(query, names) if self._may_have_depth() else None
         except (QueryTypeError, QueryValueError) as error:
             return {"errors": [{"locations": [], "message": str(error), "path": None}]}
         if with_depth is not None:
             return (yield from with_depth)
         return (yield from answer_by_messages(query, names, self.variables, self.operation_name))
+
+    def _may_have_depth(self) -> bool:
+        """Return False if the text shows that no search has a `depth`, so that the query need not be read for one."""
+        has_search = any(name in self.text for name in DEPTH_SEARCHES)
+        return has_search and ("depth" in self.text or bool(self.variables))
 
     def _with_depth(self, query: QueryLike, names: KnownNames) -> Flow[JsonObject] | None:
         """Return the flow that answers a query with a search that sets `depth`, or None for other queries."""
