@@ -80,6 +80,7 @@ class ThreeNodes:
             "CLUSTER_HOSTNAME": f"weaviate-{node}",
             "CLUSTER_IN_LOCALHOST": "true",
             "CLUSTER_JOIN": f"localhost:{neighbor.gossip}" if self.processes else "",
+            "DISABLE_GRAPHQL": "false",
             "DISABLE_TELEMETRY": "true",
             "GO_PROFILING_PORT": ports.profiling,
             "GRPC_PORT": ports.grpc,

@@ -176,6 +176,18 @@ def environment_of(options):
 
 
 @runs_embedded_server
+def test_graphql_is_on_unless_the_user_turns_it_off(binary, options, monkeypatch):
+    monkeypatch.setenv("DISABLE_GRAPHQL", "true")
+    assert environment_of(options)["DISABLE_GRAPHQL"] == "true"
+
+    monkeypatch.delenv("DISABLE_GRAPHQL")
+    assert environment_of(options)["DISABLE_GRAPHQL"] == "false"
+
+    options.additional_env_vars = {"DISABLE_GRAPHQL": "true"}
+    assert environment_of(options)["DISABLE_GRAPHQL"] == "true"
+
+
+@runs_embedded_server
 @pytest.mark.parametrize(
     "own",
     [
