@@ -16,6 +16,7 @@ from weaviate.local import serve
 pytestmark = pytest.mark.tools
 
 PIN = "weaviate-client==3.23.1"
+ITS_DEPENDENCIES = ["requests==2.31.0", "tqdm==4.70.2", "validators==0.21.0"]  # v3.txt has no versions that it accepts
 [(_, SWITCH)] = blocks(ROOT / "docs" / "switching" / "installing-beside.md", ("py",))
 PYPROJECT = f"""\
 [project]
@@ -50,7 +51,7 @@ def url():
 def run(url, tmp_path):
     """Run a command in the project's folder. Other packages get our pinned versions where 3.23.1 accepts them."""
     lists = "".join((ROOT / "scripts" / "requirements" / name).read_text() for name in ("runtime.txt", "v3.txt"))
-    pins = re.findall(r"^(?!requests|validators|weaviate-client)\S+==\S+", lists, re.MULTILINE)
+    pins = re.findall(r"^(?!requests|validators|weaviate-client)\S+==\S+", lists, re.MULTILINE) + ITS_DEPENDENCIES
     (tmp_path / "constraints.txt").write_text("\n".join(pins))
     (tmp_path / "pyproject.toml").write_text(f"{PYPROJECT}constraint-dependencies = {pins}\n")
     (tmp_path / "app.py").write_text(PROGRAM)
