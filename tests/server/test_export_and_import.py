@@ -4,7 +4,7 @@ from datetime import datetime
 from uuid import UUID, uuid4
 
 import pytest
-from hypothesis import HealthCheck, given, seed, settings
+from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 import weaviate
@@ -77,7 +77,6 @@ def contents(client, name, tenant=None):
     ]
 
 
-@seed(37)
 @given(data=st.data())
 @settings(max_examples=6, suppress_health_check=list(HealthCheck), deadline=None)
 def test_a_random_class(client, make_class, command, tmp_path, back_end, data):

@@ -9,7 +9,7 @@ import pandas as pd
 import pyarrow as pa
 import pydantic
 import pytest
-from hypothesis import HealthCheck, given, seed, settings
+from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 import weaviate
@@ -60,7 +60,6 @@ def expected_objects(rows, form, has_class):
     return list(found.values())
 
 
-@seed(37)
 @given(rows=tables(), has_class=st.booleans(), updated=st.sampled_from([FORMS[start::3] for start in range(3)]))
 @settings(max_examples=30, suppress_health_check=list(HealthCheck), deadline=None)
 def test_a_random_table_gives_the_same_objects_from_every_source(books, rows, has_class, updated):

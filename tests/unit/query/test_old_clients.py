@@ -3,7 +3,7 @@
 from contextlib import suppress
 
 import pytest
-from hypothesis import HealthCheck, Phase, seed, settings
+from hypothesis import HealthCheck, Phase, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule
 
@@ -37,7 +37,6 @@ def outcome(client, text):
         return type(error), str(error)
 
 
-@seed(1)
 class OldAndNewClient(RuleBasedStateMachine):
     @initialize(query=st.sampled_from(QUERIES), has_graphql=st.booleans())
     def start(self, query, has_graphql):
