@@ -1,9 +1,12 @@
-"""pytest fixtures for tests of applications. They are available without an import."""
+"""pytest fixtures for tests of applications. They are available without an import.
+
+PYTEST_DONT_REWRITE: pytest need not warn if this module was imported before it started.
+"""
 
 from __future__ import annotations
 
 from importlib import import_module
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 import pytest
 
@@ -13,6 +16,8 @@ if TYPE_CHECKING:
     from weaviate.async_client import AsyncClient
     from weaviate.client import Client
     from weaviate.local import RunningServer
+
+_PACKAGES = {__name__.partition(".")[0], "weaviate_codegen", "weaviate_graphql", "weaviate_messages", "weaviate_rest"}
 
 
 @pytest.fixture
@@ -81,6 +86,17 @@ def _connected(request: pytest.FixtureRequest, name: str) -> Any:
     if not request.config.pluginmanager.has_plugin("asyncio"):
         pytest.fail(f"{name}_async needs pytest-asyncio, or the mark pytest.mark.anyio", pytrace=False)
     return request.getfixturevalue(f"_{name}_by_asyncio")
+
+
+def pytest_addoption(pluginmanager: pytest.PytestPluginManager) -> None:
+    """Let our packages load from their installed bytecode. This hook runs before a `conftest.py` can import them.
+
+    pytest compiles all modules in a plugin's wheel again to rewrite their assertions, which takes seconds. It has no
+    public way to exempt a package. If its private list goes away, imports only get slower.
+    """
+    marked: object = getattr(pluginmanager.rewrite_hook, "_must_rewrite", None)
+    if isinstance(marked, set):
+        cast("set[str]", marked).difference_update(_PACKAGES)
 
 
 def pytest_configure(config: pytest.Config) -> None:

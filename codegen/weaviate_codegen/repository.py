@@ -29,6 +29,7 @@ if TYPE_CHECKING:
 
 ROOT = Path(__file__).resolve().parents[2]
 _LOCK = "lock.json"
+_PYTEST_NOTE = b"PYTEST_DONT_REWRITE: pytest need not warn if this package was imported before it started."
 
 RETAINED: dict[tuple[str, ...], str] = {}
 """The parts of the REST API that stay in `weaviate_rest`, although the newest server has removed them.
@@ -150,11 +151,19 @@ def _packages(snapshots: Path) -> dict[str, Files]:
     rest = rest_document(snapshots)
     documents = all_documents(snapshots)
     descriptions = [messages.read(path) for path in sorted(snapshots.glob("messages-*.json"))]
-    return {
+    packages = {
         "weaviate_rest": generate(rest),
         "weaviate_graphql": package.generate(documents) | {"schema.py": schema_module(documents)},
         "weaviate_messages": messages.generate(descriptions),
     }
+    return {name: files | {"__init__.py": _with_pytest_note(files["__init__.py"])} for name, files in packages.items()}
+
+
+def _with_pytest_note(module: bytes) -> bytes:
+    """End the docstring with the note that each package in a wheel with a pytest plugin needs. Users' ones don't."""
+    header, docstring, code = module.split(b'"""', 2)
+    text = docstring.replace(_PYTEST_NOTE, b"").rstrip()
+    return b'%s"""%s\n\n%s\n"""%s' % (header, text, _PYTEST_NOTE, code)
 
 
 def _digests(snapshots: Path) -> dict[str, str]:

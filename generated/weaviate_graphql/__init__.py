@@ -3,6 +3,8 @@
 
 `tables` has them as data, `types` as TypedDicts, and `features` says which server versions have what. The modules are
 imported when they are first used.
+
+PYTEST_DONT_REWRITE: pytest need not warn if this package was imported before it started.
 """
 
 from __future__ import annotations

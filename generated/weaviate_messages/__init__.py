@@ -4,6 +4,8 @@
 `types` has a TypedDict for each message, `tables` the same as data, with the server versions, and `numbers` what binary
 messages have in the place of names. `validation` checks messages in tests: a server ignores fields and enum values that
 it does not know.
+
+PYTEST_DONT_REWRITE: pytest need not warn if this package was imported before it started.
 """
 
 from __future__ import annotations

@@ -1,6 +1,9 @@
 # Made by `weaviate-codegen rest`. Not to be edited: run it again instead.
 
-"""All operations and models of Weaviate's REST API. Each module is imported when it is first used."""
+"""All operations and models of Weaviate's REST API. Each module is imported when it is first used.
+
+PYTEST_DONT_REWRITE: pytest need not warn if this package was imported before it started.
+"""
 
 from typing import TYPE_CHECKING, Any
 
