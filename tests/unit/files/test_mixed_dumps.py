@@ -1,0 +1,123 @@
+"""A dump merges no tenants or classes in silence, and one row does not decide what is stored of another."""
+
+import json
+import warnings
+
+import pytest
+
+from tests.support.definitions import typed, uid
+from tests.unit.files.inputs import ARROW_FORMS, written
+from weaviate.warnings import WeaviateWarning
+
+WHOLE_OBJECTS = ["dicts", "generator", "jsonl"]
+TABLES = ["pandas", "polars", "parquet", *ARROW_FORMS]
+
+
+def whole(number, class_name="Book", **more):
+    return {"class": class_name, "id": uid(number), "properties": {"title": f"Volume {number}"}, **more}
+
+
+@pytest.fixture
+def with_tenants(books):
+    definition = {"class": "Book", "properties": typed(title="text"), "multiTenancyConfig": {"enabled": True}}
+    books.client.schema.create_class(definition)
+    books.client.schema.add_class_tenants("Book", ["north"])
+    return books
+
+
+@pytest.mark.parametrize(
+    ("form", "error", "advice"),
+    [
+        ("dicts", WeaviateWarning, "each class and tenant separately"),
+        ("generator", WeaviateWarning, "each class and tenant separately"),
+        ("jsonl", ValueError, "each class and tenant separately"),
+        *((form, ValueError, "only the rows of one tenant") for form in TABLES),
+    ],
+)
+def test_a_merge_of_tenants_is_named_before_the_first_write(with_tenants, tmp_path, form, error, advice):
+    dump = written([whole(1, tenant="south"), whole(2, tenant="north")], form, tmp_path)
+    if form == "generator":  # it shows the merge only with its second row
+        dump = iter([whole(2, tenant="north"), whole(1, tenant="south")])
+
+    with warnings.catch_warnings(action="error"), pytest.raises(error, match=advice):
+        with_tenants.load(dump, tenant="north")
+
+    assert not with_tenants.client.data_object.exists(uid(1), "Book", tenant="north")
+
+
+@pytest.mark.parametrize("form", WHOLE_OBJECTS)
+def test_the_dump_of_one_tenant_can_go_to_another(with_tenants, tmp_path, form):
+    dump = written([whole(1, tenant="south"), whole(2, tenant="south")], form, tmp_path)
+
+    assert with_tenants.load(dump, tenant="north").stored == 2
+
+
+@pytest.mark.parametrize("form", [*WHOLE_OBJECTS, *TABLES])
+def test_a_merge_of_classes_is_named_before_it_happens(books, form):
+    books.create(title="text")
+    dump = written([whole(1), whole(2, "Draft")], form, books.folder)
+
+    with (
+        warnings.catch_warnings(action="error"),
+        pytest.raises((WeaviateWarning, ValueError), match=r"(each|one) class"),
+    ):
+        books.load(dump)
+
+    assert uid(2) not in books.objects()
+
+
+@pytest.mark.parametrize("form", WHOLE_OBJECTS)
+def test_two_classes_can_merge_into_a_third(books, form):
+    books.load(written([whole(1, "Novel"), whole(2, "Draft")], form, books.folder))
+
+    assert books.column("title") == ["Volume 1", "Volume 2"]
+
+
+@pytest.mark.parametrize("form", WHOLE_OBJECTS)
+@pytest.mark.parametrize("step", [1, -1])
+def test_a_whole_object_keeps_its_vector_beside_a_flat_row(books, form, step):
+    rows = [whole(1, vector=[1, 2]), {"id": uid(2), "title": "Flat", "vector": [3, 4]}]
+
+    books.load(written(rows[::step], form, books.folder))
+
+    assert books.contents() == {uid(1): ({"title": "Volume 1"}, [1, 2]), uid(2): ({"title": "Flat"}, [3, 4])}
+
+
+@pytest.mark.parametrize("form", [*WHOLE_OBJECTS, *TABLES])
+def test_a_new_vector_wins_over_the_one_that_was_read(books, form):
+    row = {"id": uid(1), "title": "Tides", "vector": [3, 4], "_additional": {"vector": [1, 2]}}
+
+    books.load(written([row], form, books.folder))
+
+    assert books.contents() == {uid(1): ({"title": "Tides"}, [3, 4])}
+
+
+@pytest.mark.parametrize("form", WHOLE_OBJECTS)
+def test_an_invalid_first_vector_fails_only_its_row(books, form):
+    result = books.load(written([whole(1, vector=["one", 2]), whole(2, vector=[3, 4])], form, books.folder))
+
+    assert len(result.failed) == 1
+    assert books.contents() == {uid(2): ({"title": "Volume 2"}, [3, 4])}
+
+
+@pytest.mark.parametrize("form", ["jsonl", *TABLES])
+def test_a_record_that_resembles_an_object_keeps_its_other_keys(books, form):
+    record = {"class": "Atlas", "shelf": "top", "properties": {"weight": 1.5}}
+
+    books.load(written([{"id": uid(1), **record}], form, books.folder))
+
+    assert books.contents() == {uid(1): (record, None)}
+
+
+def test_an_object_with_its_creation_time_may_have_an_added_key(books):
+    books.load(books.file("dump.json", json.dumps([whole(1, creationTimeUnix=1, remark="checked")])))
+
+    assert books.contents() == {uid(1): ({"title": "Volume 1"}, None)}
+
+
+@pytest.mark.parametrize("form", ["csv", "xlsx", "pandas"])
+@pytest.mark.parametrize(("additional", "is_loss"), [({"id": uid(1)}, True), ({"distance": 0.5}, False)])
+def test_uuids_inside_a_text_get_a_note(books, caplog, form, additional, is_loss):
+    books.load(written([{"title": "Tides", "_additional": str(additional)}], form, books.folder))
+
+    assert ("_additional is left out with its uuids and vectors" in caplog.text) is is_loss
