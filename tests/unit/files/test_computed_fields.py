@@ -175,3 +175,28 @@ def test_a_mock_gets_only_the_update():
     client.data_object.update(Lamp(**FIELDS), "Lamp", KEY)
 
     assert [request.method for request in server.requests] == ["PATCH"]
+
+
+class LampOnShelf(PlainLamp):
+    @computed_field
+    def place(self) -> list[dict[str, str]]:
+        return [{"beacon": f"weaviate://localhost/Shelf/{uid(2 if self.color == 'red' else 3)}"}]
+
+
+@pytest.mark.parametrize("write", UPDATES)
+@pytest.mark.parametrize(("is_typed", "targets"), [(False, ["Shelf"]), (True, ["Shelf"]), (True, ["Shelf", "Lamp"])])
+def test_an_update_replaces_a_computed_reference_or_leaves_it_alone(books, tmp_path, write, is_typed, targets):
+    lamp = {"class": "Lamp", "properties": [*WITHOUT_TEXT["properties"], {"name": "place", "dataType": targets}]}
+    schema = {"classes": [{"class": "Shelf", "properties": typed(name="text")}, lamp]}
+    kind = generated_module(tmp_path / "shelved_lamps.py", schema).Lamp if is_typed else "Lamp"
+    client = books.client
+    client.schema.create(schema)
+    client.batch.import_objects([{"id": uid(2)}, {"id": uid(3)}], "Shelf")
+    client.data_object.create(LampOnShelf(id=KEY, color="red"), "Lamp")
+
+    UPDATES[write](client, kind, LampOnShelf(**FIELDS))
+
+    would_append = write == "update" and (not is_typed or len(targets) > 1)
+    values = client.data_object.get_by_id(KEY, class_name="Lamp")["properties"]
+    assert values["color"] == "green"
+    assert [item["beacon"][-36:] for item in values["place"]] == [uid(2) if would_append else uid(3)]
