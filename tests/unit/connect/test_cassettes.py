@@ -78,6 +78,25 @@ def test_a_cassette_without_the_checks_plays(job, shards, is_asyncio, version, t
         assert cassette.all_played
 
 
+def test_a_cassette_without_the_look_up_for_erased_values_plays(tmp_path):
+    path = tmp_path / "notes.csv"
+    path.write_text(f"id,title\n{UUID(int=1)},Gulls\n")
+
+    def load(url, *, repairs):
+        with weaviate.Client(url, transport=ForwardingTransport()) as client:
+            return client.with_options(repairs=repairs).batch.import_objects(path, "Note").stored
+
+    class ForwardingTransport(httpx2.HTTPTransport):
+        only_forwards = True
+
+    with server_with_notes("1.37.14", 1) as url, vcr.use_cassette(tmp_path / "old.yaml"):
+        load(url, repairs=False)
+
+    with vcr.use_cassette(tmp_path / "old.yaml") as cassette:
+        assert load(url, repairs=True) == 1
+        assert cassette.all_played
+
+
 def test_a_cassette_without_the_look_up_for_computed_fields_plays(tmp_path):
     class Note(pydantic.BaseModel):
         title: str
