@@ -9,7 +9,7 @@ from functools import partial
 
 import pytest
 
-from tests.server.clauses.clause_table import GROUPS, VECTOR_SEARCHES
+from tests.server.clauses.clause_table import GROUPS, VECTOR_SEARCHES, cosine_distance
 from tests.server.combinations.workbench import check
 from tests.support.real_values import LARGE_INTS, escaped
 
@@ -56,6 +56,8 @@ def allowed_warnings(draft):
         yield "with_where"
     if draft.offset and draft.keyword and not draft.depth:
         yield "Give all pages the same depth"
+    if is_shifted(draft):
+        yield "ranks other objects for each page"
     if draft.has("with_hybrid") and not draft.depth and draft.offset + page_size(draft) > 100:
         yield "ranks only the first 100 results"
     if draft.has("with_hybrid") and draft.group and draft.limit and not (draft.depth or draft.object_limit):
@@ -90,13 +92,13 @@ def is_plain_cursor(draft):
 
 def allowed_errors_of_aggregate(draft):
     if len(draft.searches) > 1:
-        yield from [*SECOND_SEARCH_ERRORS, "an aggregate with bm25"]
+        yield from [*SECOND_SEARCH_ERRORS, "an aggregate with bm25", "can't combine vectors in aggregates"]
     if draft.object_limit and not (draft.vector or draft.depth or draft.has("with_hybrid")):
         yield "objectLimit"
-    if draft.vector and not (draft.object_limit or draft.max_distance):
+    if draft.vector and not (draft.object_limit or draft.max_distance or draft.depth):
         yield "objectLimit"
     yield from allowed_errors_of_total(draft)
-    if len(draft.searched_vectors) > 1:
+    if len(draft.searched_vectors) > 1 and not draft.depth:
         yield "can't combine vectors in aggregates"
 
 
@@ -106,9 +108,9 @@ def allowed_errors_of_total(draft):
 
 
 def is_countable(draft):
-    if draft.has(*VECTOR_SEARCHES, "with_autocut", "with_group_by", "with_mmr"):
+    if draft.has("with_autocut", "with_group_by", "with_mmr"):
         return False
-    return bool(draft.depth) or not draft.has("with_hybrid")
+    return bool(draft.depth) or not draft.has("with_hybrid", *VECTOR_SEARCHES)
 
 
 # Rows
@@ -127,6 +129,24 @@ def matches(draft):
     if draft.vector:
         offers.sort(key=draft.distance)
     return offers
+
+
+def best_matches(draft, number):
+    """Return the results of a vector search with this limit. It combines only as many objects of each vector."""
+    offers = matches(draft)
+    candidates = set()
+    for name in draft.searched_vectors:
+        distances = {offer.uuid: cosine_distance(draft.vector, offer.vectors[name]) for offer in offers}
+        candidates.update(sorted(distances, key=distances.get)[:number])
+    return [offer for offer in offers if offer.uuid in candidates][:number]
+
+
+def is_shifted(draft):
+    """Return True if the ranking of a page with combined vectors begins with other objects than earlier pages had."""
+    if len(draft.searched_vectors) == 1 or draft.depth:
+        return False
+    ranking = best_matches(draft, draft.offset + page_size(draft))
+    return ranking[: draft.offset] != best_matches(draft, draft.offset)
 
 
 def total(draft):
@@ -210,7 +230,7 @@ def check_page(draft, found):
     if draft.cursor:
         offers = [offer for offer in sorted_by(offers, [("uuid", "asc")]) if offer.uuid > draft.cursor]
     if draft.vector:  # only the nearest objects are sorted
-        offers = offers[:end]
+        offers = best_matches(draft, draft.depth or end)[:end]
     page = sorted_by(offers, draft.sort_keys)[draft.offset : end]
     if may_be_short(draft):
         assert len(found) <= len(page), f"too many rows: {len(found)}"
@@ -231,7 +251,7 @@ def may_be_short(draft):
 
 def is_page_known(draft):
     """Return False if the page depends on keyword scores, or on the candidates of each vector or shard."""
-    if draft.has("with_bm25", "with_hybrid") or len(draft.searched_vectors) > 1:
+    if draft.has("with_bm25", "with_hybrid") or (len(draft.searched_vectors) > 1 and not draft.depth):
         return False
     return is_ordered(draft) and not sorts_candidates_of_shards(draft)
 
@@ -243,9 +263,9 @@ def check_reshaped_rows(draft, found):
     if draft.group:
         check("different groups", len({getattr(offer, draft.group) for offer in found}), len(found))
     if is_cut_known(draft):
-        nearest = matches(draft)[: draft.limit or 10]
+        nearest = matches(draft)[: draft.depth or draft.limit or 10]
         kept = rows_before_jump([draft.distance(offer) for offer in nearest])
-        check("rows after autocut", set(stocks(found)), set(stocks(nearest[:kept])))
+        check("rows after autocut", set(stocks(found)), set(stocks(nearest[:kept][: draft.limit])))
 
 
 def is_cut_known(draft):

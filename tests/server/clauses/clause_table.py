@@ -198,24 +198,27 @@ class Draft:
     def with_near_vector(self):
         self.vector = draw_vector(self.draw)
         if self.target and self.draw.random() < 0.5:
-            self._add("with_near_vector", self.vector, target=VECTOR_NAMES, **self._draw_combination())
+            keywords = {"target": VECTOR_NAMES, **self._draw_combination()}
         else:
             self.max_distance = self.draw.choice([None, 0.9])
-            self._add("with_near_vector", self.vector, distance=self.max_distance, target=self.target)
+            keywords = {"target": self.target, "distance": self.max_distance}
+        self._add("with_near_vector", self.vector, **keywords, depth=self._draw_depth())
 
     def with_near_vectors(self):
         self.vector = draw_vector(self.draw)
-        self._add("with_near_vectors", dict.fromkeys(VECTOR_NAMES, self.vector), **self._draw_combination())
+        vectors = dict.fromkeys(VECTOR_NAMES, self.vector)
+        self._add("with_near_vectors", vectors, **self._draw_combination(), depth=self._draw_depth())
 
     def with_near_object(self):
         offer = self.draw.choice(list(self.shelf.offers.values()))
         self.vector = offer.vectors[self.target]
-        self._add("with_near_object", self.model.ref(offer.uuid), plain=[offer.uuid], target=self.target)
+        depth = self._draw_depth()
+        self._add("with_near_object", self.model.ref(offer.uuid), plain=[offer.uuid], target=self.target, depth=depth)
 
     def with_near_text(self):
         word = self.draw.choice(WORDS)
         self.vector = embedding(word)
-        self._add("with_near_text", word)
+        self._add("with_near_text", word, depth=self._draw_depth())
 
     def _with_media(self, method):
         content = base64.b64encode(self.draw.randbytes(6)).decode()
