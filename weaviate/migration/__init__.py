@@ -13,6 +13,7 @@ If the server can't make a change in place, the class is replaced. The modules u
 * A *stray* class is a class that another program creates, usually by auto-schema, while the name is free.
 * The *checkpoint* is the state of the migration. It is stored on the server, so that a later run can resume.
 * A *lease* lets one run at a time work on a checkpoint. See `run_lease`.
+* The *tally* counts what the verified copy holds, and what a refill reads from it. See `tally`.
 * A *mark* is a word in a class definition that shows that a migration created the class. See `_core/marks.py`.
 """
 
