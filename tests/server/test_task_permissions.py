@@ -1,11 +1,13 @@
 """The table of the page on roles: each task runs with the permissions of its row, and needs every one of them."""
 
+import os
 import re
 import warnings
 from dataclasses import dataclass
 from functools import cache, partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from unittest.mock import patch
 from uuid import uuid4
 
 import pytest
@@ -14,6 +16,7 @@ import weaviate
 from tests.server.roles_guide import GUIDE, SETTINGS_OF_THE_GUIDE
 from tests.support.definitions import prop, uid
 from tests.support.servers import since
+from weaviate.cli.command_line import main
 from weaviate.rbac import Permissions
 
 FIRST = {"path": ["n"], "operator": "LessThan", "valueInt": 1}
@@ -28,6 +31,7 @@ class Task:
     client: weaviate.Client
     name: str
     tenant: str | None
+    url: str
 
     def stored(self):
         return sorted(item["properties"]["n"] for item in self.admin.data_object.iterate(self.name, tenant=self.tenant))
@@ -58,6 +62,14 @@ def query(task):
 def iterate_and_export(task):
     assert len([*task.client.data_object.iterate(task.name, where=FIRST)]) == 1
     assert len(task.client.data_object.export(task.name, vectors=True).to_dicts()) == 2
+
+
+def copy_to_a_file(task):
+    with TemporaryDirectory() as folder, patch.dict(os.environ, KEY=key_of_the_application(task.url)):
+        file = str(Path(folder, "copy.db"))
+        assert main(["copy", "--from", task.url, "--from-api-key-env", "KEY", "--class", task.name, "--to", file]) == 0
+        with weaviate.Client(path=file) as copy:
+            assert len([*copy.data_object.iterate(task.name, tenant=task.tenant)]) == 2
 
 
 def create(task):
@@ -188,6 +200,7 @@ TASKS = {
     "Read an object by its uuid": read_by_uuid,
     "Search, filter, sort or aggregate": query,
     "`iterate` or `export`": iterate_and_export,
+    "`copy`, at the source": copy_to_a_file,
     "Create an object": create,
     "Update or replace an object": update_and_replace,
     "Add a cross-reference": add_reference,
@@ -250,7 +263,7 @@ def failure(url, title, permissions, tenant):
         admin.users.assign_roles("application", name)
         try:
             with weaviate.Client(url, weaviate.AuthApiKey(key)) as client, warnings.catch_warnings(action="error"):
-                TASKS[title](Task(admin, client.with_options(tenant=tenant) if tenant else client, name, tenant))
+                TASKS[title](Task(admin, client.with_options(tenant=tenant) if tenant else client, name, tenant, url))
         except (weaviate.WeaviateBaseError, AssertionError, UserWarning) as error:
             return error
         finally:
