@@ -5,7 +5,7 @@ import pytest
 
 import weaviate
 from tests.support.definitions import typed, uid
-from tests.support.stand_ins import URL, DisguisedLocalMode, answer, disguised
+from tests.support.stand_ins import DisguisedLocalMode, answer, disguised
 from tests.unit.files.inputs import ARROW_FORMS, FORMS, written
 from weaviate.cli.command_line import main
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
@@ -199,10 +199,13 @@ def test_a_failed_look_up_is_not_retried_and_fails_no_import(client, server, cap
     assert (result.stored, count_look_ups(server), losses(caplog)) == (len(ROWS), 1, [])
 
 
-@pytest.mark.parametrize(("only_forwards", "repairs"), [(False, True), (True, False)])
-def test_a_mock_and_a_client_without_repairs_get_no_look_up(server, only_forwards, repairs):
-    server.only_forwards = only_forwards
-    with weaviate.Client(URL, transport=server, additional_config=weaviate.Config(repairs=repairs)) as client:
+@pytest.mark.parametrize(("is_mock", "repairs"), [(True, True), (False, False)])
+def test_a_mock_and_a_client_without_repairs_get_no_look_up(is_mock, repairs):
+    class Server(DisguisedLocalMode):
+        only_forwards = not is_mock
+
+    server = Server()
+    with server.client(repairs=repairs) as client:
         result = fill(client).batch.import_objects(pd.DataFrame(ROWS), "Book")
 
     assert (result.stored, count_look_ups(server)) == (len(ROWS), 0)
