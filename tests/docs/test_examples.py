@@ -83,17 +83,29 @@ def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, 
         assert printed == shown or not shown, f"{page}:{line}"
 
 
+def write_program(page, folder):
+    """Write the examples of a page to a file, each on the line that it has in the page. Return the file's name."""
+    name = f"{page.stem.replace('-', '_')}_guide.py"
+    code = {start + offset: line for start, lines in blocks(page) for offset, line in enumerate(lines, 1)}
+    (folder / name).write_text("\n".join(code.get(number, "") for number in range(1, max(code) + 1)))
+    return name
+
+
 @pytest.mark.tools
 def test_the_typed_guides_pass_mypy(tmp_path):
     write_library(tmp_path)
     write_memories(tmp_path)
-    typed = [page for page in GUIDES if uses_library(page) or uses_memories(page)]
-    programs = {f"{page.stem.replace('-', '_')}_guide.py": page for page in typed}
-    for name, page in programs.items():
-        code = {start + offset: line for start, lines in blocks(page) for offset, line in enumerate(lines, 1)}
-        (tmp_path / name).write_text("\n".join(code.get(number, "") for number in range(1, max(code) + 1)))
+    programs = [write_program(page, tmp_path) for page in GUIDES if uses_library(page) or uses_memories(page)]
 
     assert [message for message in checkers.mypy(tmp_path, *programs) if message.is_error] == []
+
+
+@pytest.mark.tools
+def test_the_guide_with_computed_weights_and_boosts_passes_pyright(tmp_path):
+    write_library(tmp_path)
+    program = write_program(ROOT / "docs/guides/ranking.md", tmp_path)
+
+    assert [message for message in checkers.basedpyright(tmp_path, program) if message.is_error] == []
 
 
 @pytest.mark.tools

@@ -207,3 +207,15 @@ def test_keywords_that_stop_at_a_lowered_maximum_warn_on_the_last_page(server):
         with pytest.warns(UserWarning, match="returned only 110 results"):
             search.with_offset(100).do()
         assert "query maximum results exceeded" in str(tickets.with_bm25("printer", depth=1000).do()["errors"])
+
+
+def test_a_vector_search_has_one_ranking_for_its_pages_and_its_total(client, name):
+    tickets = client.query.get(name, ["n"]).with_where(OPEN)
+    expected = rows(tickets.copy().with_near_vector(SEARCH["vector"]).with_limit(25))
+    total = client.query.aggregate(name).with_where(OPEN).with_fields("n { count sum }").with_tenant("anna")
+
+    found = pages(tickets.with_near_vector(SEARCH["vector"], depth=25), 10, 40)
+    [metrics] = total.with_near_vector(SEARCH["vector"], depth=25).do()["data"]["Aggregate"][name]
+
+    assert found == [expected[:10], expected[10:20], expected[20:], []]
+    assert metrics["n"] == {"count": 25, "sum": sum(row["n"] for row in expected)}

@@ -6,7 +6,7 @@ import pytest
 from tests.support.definitions import rows_in, typed
 from tests.support.tools import generated_module
 from weaviate import Client, Config, boost
-from weaviate.exceptions import QueryValueError
+from weaviate.exceptions import QueryValueError, WeaviateGraphQLError
 
 pytestmark = pytest.mark.since("1.37")
 
@@ -117,6 +117,38 @@ def test_a_boost_reorders_the_results(get):
         assert titles(get().with_bm25(TITLES[0]).with_boost(condition, weight=1, depth=50)) == TITLES[::-1]
 
 
+@pytest.mark.since("1.39")
+def test_a_condition_with_the_weight_zero_has_no_effect(get):
+    is_off = boost.property_value("likes", weight=0)
+    few_likes = boost.numeric_decay("likes", origin=0, scale=1, weight=0.1)
+
+    assert titles(get().with_bm25(TITLES[0]).with_boost(is_off, weight=1)) == TITLES
+    assert titles(get().with_bm25(TITLES[0]).with_boost(is_off, few_likes, weight=1)) == TITLES
+
+
+@pytest.mark.only("1.37")
+@pytest.mark.parametrize("validation", ["static", "schema"])
+def test_on_a_server_without_boosts_the_error_names_the_version(weaviate_url, name, validation):
+    with Client(weaviate_url, additional_config=Config(raise_graphql_errors=True, validation=validation)) as client:
+        query = client.query.get(name, ["title"]).with_bm25("spring").with_boost(boost.property_value("likes"))
+
+        with pytest.raises(WeaviateGraphQLError, match=r"with_boost needs Weaviate 1\.38\.3 or later"):
+            query.do()
+
+
+@pytest.mark.since("1.39")
+@pytest.mark.not_for("memory", "file", "reopened", "http", "http_without_graphql", reason="only a server can panic")
+def test_an_aggregate_with_two_vectors_for_one_target_is_refused_without_a_panic(weaviate_url, name):
+    search = {"vectorPerTarget": {"plot": [V, W]}, "targetVectors": ["plot"]}
+
+    with Client(weaviate_url, additional_config=Config(query_api="search")) as client:
+        answer = client.query.aggregate(name).with_near_vector(search).with_object_limit(5).with_meta_count().do()
+
+    [error] = answer["errors"]
+    assert "vector" in error["message"]
+    assert "panic" not in error["message"].lower()
+
+
 @pytest.mark.not_on("reopened", reason="this form gets GraphQL, where local mode has no query profile")
 def test_a_typed_query_has_a_profile_and_checks_its_vectors(client, name, tmp_path):
     model = getattr(generated_module(tmp_path / "form_models.py", {"classes": [client.schema.get(name)]}), name)
@@ -134,6 +166,7 @@ def test_a_typed_query_has_a_profile_and_checks_its_vectors(client, name, tmp_pa
 
 def test_fewer_words_than_the_minimum_find_nothing(get):
     assert titles(get().with_bm25("spring", minimum_match=2)) == []
+    assert titles(get().with_bm25("the spring", minimum_match=2)) == []
 
 
 def test_a_distance_limits_the_combined_distance(get):

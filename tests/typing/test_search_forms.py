@@ -49,6 +49,9 @@ named.with_near_vectors({"body_vector": v}, distance=0.3).with_hybrid("a", weigh
 query.with_boost(boost.time_decay(Article.published_at, scale=timedelta(7), origin=date.today())).do()[0].title
 query.with_boost(boost.filter(Article.title == "a", weight=2), boost.property_value(Article.word_count), depth=9)
 query.with_boost(*[boost.numeric_decay(Article.word_count, origin=8, scale=2, curve="gauss")], weight=0.4)
+query.with_boost().with_boost(None).with_boost(boost.property_value(text) if text else None, None).do()[0].title
+query.with_near_vectors({"body_vector": v}, depth=9).count(), query.with_near_text("a", depth=None).do()[0].title
+total.with_near_vector(v, weights=some, depth=9).do()[0].count, named.with_near_object(text, depth=9).with_boost(None)
 named.with_boost(boost.time_decay("publishedAt", scale="7d"), boost.property_value(text), weight=0.4).do()
 boost.property_value(Article.word_count, modifier=text), boost.time_decay(text, scale=text, curve=text)
 generated = query.with_generate("a", metadata=True, debug=True).do()[0].additional.generate if text else None
@@ -70,6 +73,7 @@ query.with_hybrid("a", search_operator="All")
 total.with_bm25("a", search_operator="All")
 total.with_hybrid("a", search_operator="All")
 query.with_bm25("a", minimum_match="2")
+query.with_near_text("a", depth="9")
 query.with_near_text("a", combine="mean")
 query.with_near_object(text, target=["title_vector", "body_vector"], combine="mean")
 query.with_near_text("a", weights={"body_vector": 1}, combine="relative")

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 import pytest
 
 from tests.support.messages import reply_with
-from tests.support.stand_ins import URL, answer
+from tests.support.stand_ins import URL, UUID, answer
 from weaviate.connect.flow import drive
 from weaviate.connect.protobuf import decode
 from weaviate.connect.transport import Request
@@ -341,3 +341,23 @@ def test_a_huge_number_beside_a_vector_is_an_error_of_the_query():
     text = f"{{Get {{Article(nearVector: {{vector: {[0.5] * 20}}}, limit: [5E+0300]) {{title}}}}}}"
 
     assert ask(Gateway(URL, Server()), {"query": text}).json()["errors"]
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        {"query": "{Get {Article(nearVector: {vector: [1, 0], depth: 50}, limit: 5) {title}}}"},
+        {
+            "query": "query ($near: GetObjectsArticleNearVectorInpObj) {Get {Article(nearVector: $near) {title}}}",
+            "variables": {"near": {"vector": [1, 0], "depth": 50}},
+        },
+    ],
+    ids=["text", "variable"],
+)
+def test_a_vector_search_is_ranked_to_its_depth(body):
+    server = Server(messages=reply_with("SearchReply", {"results": [ROW | {"metadata": {"id": UUID}}]}))
+
+    response = ask(Gateway(URL, server), body)
+
+    assert response.json() == ARTICLES
+    assert [decode("SearchRequest", request.content)["limit"] for request in server.requests[1:]] == [50, 1]

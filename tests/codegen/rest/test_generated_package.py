@@ -365,3 +365,12 @@ def test_awkward_names(tmp_path, monkeypatch):
     assert set(call(build, **dict.fromkeys(inspect.signature(build).parameters, "v")).query) == set(names)
     assert package.read("things.str", 200, [payload])[0] == read
     assert {"list", "str_"} <= set(dir(package.module.RestApi(None).things))
+
+
+def test_a_new_api_key_is_hidden_only_when_it_is_printed():
+    from weaviate_rest.models import UserApiKey
+
+    key = UserApiKey(apikey="secret")
+
+    assert repr(key) == str(key) == "UserApiKey(apikey=***)"
+    assert key.to_dict() == {"apikey": "secret"}

@@ -11,8 +11,9 @@ from graphql import GraphQLError
 
 import weaviate
 from tests.support.definitions import typed
-from tests.support.stand_ins import client_by, client_of
+from tests.support.stand_ins import META, client_by, client_of
 from weaviate.exceptions import QueryTypeError, QueryValueError, UnexpectedStatusCodeException, WeaviateGraphQLError
+from weaviate.gql.server_schema import ServerFeatures, build_server_schema
 
 CLASSES = [
     {
@@ -326,6 +327,35 @@ class TestGqlSessions:
             session.execute(dsl_gql(DSLQuery(schema.WeaviateObj.Get.select(article))))
 
         assert sent(server) == ["{Get{Article(limit:1){title}}}"]
+
+    @pytest.mark.parametrize("type_name", ["GetObjectsArticleWhereInpObj", "GetObjects_WhereInpObj"])
+    def test_a_variable_has_the_type_name_of_the_server_or_the_shared_one(self, type_name):
+        client, server = client_with(CLASSES)
+        text = f"query ($where: {type_name}) {{ Get {{ Article(where: $where) {{ title }} }} }}"
+        where = {"path": ["title"], "operator": "Equal", "valueText": "a"}
+
+        with client.graphql.session(with_schema=True) as session:
+            session.execute(GraphQLRequest(text, variable_values={"where": where}))
+            with pytest.raises(GraphQLError, match="Unknown type 'GetObjectsNopeWhereInpObj'"):
+                session.execute(gql(text.replace(type_name, "GetObjectsNopeWhereInpObj")))
+            with pytest.raises(GraphQLError, match="used in position expecting type 'Int'"):
+                session.execute(gql(text.replace("(where:", "(limit:")))
+
+        assert sent(server) == ['{Get{Article(where:{path:["title"] operator:Equal valueText:"a"}){title}}}']
+
+    def test_the_schema_knows_the_types_of_the_server_and_lists_none_twice(self):
+        properties = typed(at="geoCoordinates", phone="phoneNumber", n="int")
+        classes = [*CLASSES, {"class": "Obj", "properties": properties, "vectorConfig": {"cover": {}}}]
+        client, _ = client_with(classes)
+        of_server = build_server_schema({"classes": classes}, ServerFeatures.from_meta(META), exact=True)
+
+        with client.graphql.session(with_schema=True) as session:
+            schema = session.client.schema
+
+        unknown = [name for name in of_server.type_map if schema.get_type(name) is None]
+        assert unknown == ["ObjcoverNearVectorVectorScalar"]  # the scalar of a result, which no query can name
+        assert all(name == each.name for name, each in schema.type_map.items())
+        assert DSLSchema(schema).AggregateArticlewordCountObj.mean.name == "mean"
 
     def test_with_the_schema_a_wrong_query_is_not_sent(self):
         client, server = client_with(CLASSES)
