@@ -30,6 +30,8 @@ LAST_RELEASE = "35f2368f"
 PROPERTIES = [{"name": "title", "dataType": ["text"]}, {"name": "number", "dataType": ["int"]}]
 WORKS = (
     Work("10 rows", 40, 20),
+    Work("10 rows, 1,000 times from 200 threads", 15),
+    Work("100 later pages with combined vectors", 15),
     Work("a grouped search", 40, 20),
     Work("a typed page", 40, 20),
     Work("1,000 typed rows", 40, 2),
@@ -42,6 +44,7 @@ WORKS = (
 
 PROGRAM = """
 import sys, time, uuid
+from concurrent.futures import ThreadPoolExecutor
 
 url, *sys.path[:0] = sys.argv[1:]
 import weaviate
@@ -51,8 +54,19 @@ client = weaviate.Client(url)
 client.batch.configure(raise_on_error=True)
 rows = [{"title": "Tides", "number": number} for number in range(5000)]
 changes = [{"id": str(uuid.UUID(int=number + 1)), "number": number} for number in range(1000)]
+threads = ThreadPoolExecutor(200)
+
+def ten_rows(_=None):
+    return client.query.get("Article", ["title", "number"]).with_limit(10).do()["data"]["Get"]["Article"][9]
+
+def film_page(page):
+    search = client.query.get("Film", ["title"]).with_near_vectors({"plot": [1, 0], "cover": [1, 0]}, combine="sum")
+    return search.with_limit(10).with_offset(10 * page).do()["data"]["Get"]["Film"][9]
+
 works = {
-    "10 rows": lambda: client.query.get("Article", ["title", "number"]).with_limit(10).do(),
+    "10 rows": ten_rows,
+    "10 rows, 1,000 times from 200 threads": lambda: list(threads.map(ten_rows, range(1000))),
+    "100 later pages with combined vectors": lambda: [film_page(1 + number % 4) for number in range(100)],
     "a grouped search": lambda: (
         client.query.get("Article")
         .with_near_vector({"vector": [1, 0]})
@@ -94,6 +108,15 @@ def write_classes(folder: Path) -> None:
     codegen(["classes", f"--schema={folder / 'schema.json'}", f"--out={folder / 'library.py'}"])
 
 
+def store_films(client: weaviate.Client) -> None:
+    """Store objects whose two vectors give the same ranking. No page shifts, so no warning ends the checks of pages."""
+    vectors = {name: {"vectorizer": {"none": {}}, "vectorIndexType": "flat"} for name in ("plot", "cover")}
+    client.schema.create_class({"class": "Film", "properties": PROPERTIES, "vectorConfig": vectors})
+    with client.batch(raise_on_error=True) as batch:
+        for number in range(200):
+            batch.add_data_object({"title": f"Part {number}"}, "Film", vector={name: [99, number] for name in vectors})
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description="Measure everyday calls next to an earlier release.")
     parser.add_argument("commit", nargs="?", default=LAST_RELEASE)
@@ -115,6 +138,7 @@ def compare(works: list[Work], commit: str) -> None:
             for number in range(1000):
                 values = {"title": f"Part {number % 20}", "number": number}
                 batch.add_data_object(values, "Article", UUID(int=number + 1), vector=[9, number])
+        store_films(client)
         workers: dict[str, Worker] = {}
         for name, root in ("ours", ROOT), (commit, write_sources(folder, commit)):
             worker = Worker([sys.executable, "-c", PROGRAM, server.url, root, root / "generated", folder])
