@@ -7,9 +7,9 @@ import httpx
 import httpx2
 import pytest
 import respx
-import vcr
 
 import weaviate
+from tests.support.cassettes import imported_vcr  # noqa: F401 - a fixture
 from tests.support.loopback import Loopback, respond
 from tests.support.paths import ROOT
 
@@ -55,7 +55,7 @@ def test_a_mock_with_a_spec_has_the_methods_that_an_autospec_lacks():
     assert not hasattr(create_autospec(weaviate.Client).query, "get")
 
 
-def test_vcrpy(get_meta, server, tmp_path):
+def test_vcrpy(vcr, get_meta, server, tmp_path):
     cassette = tmp_path / "meta.yaml"
     with vcr.use_cassette(cassette, filter_headers=["authorization"]):
         get_meta(server.url, "vcrpy")

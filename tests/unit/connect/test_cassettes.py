@@ -6,10 +6,10 @@ from uuid import UUID
 import httpx2
 import pydantic
 import pytest
-import vcr
 
 import weaviate
 from tests.support.blocking_facade import blocking_client
+from tests.support.cassettes import imported_vcr  # noqa: F401 - a fixture
 from tests.support.definitions import typed
 from tests.support.stand_ins import DisguisedLocalMode, answer, serving
 from weaviate._core.server_faults import Fault
@@ -69,7 +69,7 @@ def run(job, url, *, is_asyncio=False):
 @pytest.mark.parametrize("job", JOBS)
 @pytest.mark.parametrize(("shards", "is_asyncio"), [(1, False), (3, False), (3, True)])
 @pytest.mark.parametrize("version", ["1.35.23", "1.39.0"])
-def test_a_cassette_without_the_checks_plays(job, shards, is_asyncio, version, tmp_path):
+def test_a_cassette_without_the_checks_plays(job, shards, is_asyncio, version, vcr, tmp_path):
     with server_with_notes(version, shards) as url, without_checks(), vcr.use_cassette(tmp_path / "old.yaml"):
         recorded = run(job, url, is_asyncio=is_asyncio)
 
@@ -78,7 +78,7 @@ def test_a_cassette_without_the_checks_plays(job, shards, is_asyncio, version, t
         assert cassette.all_played
 
 
-def test_a_cassette_without_the_look_up_for_erased_values_plays(tmp_path):
+def test_a_cassette_without_the_look_up_for_erased_values_plays(vcr, tmp_path):
     path = tmp_path / "notes.csv"
     path.write_text(f"id,title\n{UUID(int=1)},Gulls\n")
 
@@ -97,7 +97,7 @@ def test_a_cassette_without_the_look_up_for_erased_values_plays(tmp_path):
         assert cassette.all_played
 
 
-def test_a_cassette_without_the_look_up_for_computed_fields_plays(tmp_path):
+def test_a_cassette_without_the_look_up_for_computed_fields_plays(vcr, tmp_path):
     class Note(pydantic.BaseModel):
         title: str
 
@@ -117,7 +117,7 @@ def test_a_cassette_without_the_look_up_for_computed_fields_plays(tmp_path):
         assert cassette.all_played
 
 
-def test_a_new_cassette_has_the_checks(tmp_path):
+def test_a_new_cassette_has_the_checks(vcr, tmp_path):
     with server_with_notes("1.35.23", 3) as url, vcr.use_cassette(tmp_path / "new.yaml") as cassette:
         recorded = run("iterate", url)
 
@@ -127,7 +127,7 @@ def test_a_new_cassette_has_the_checks(tmp_path):
         assert run("iterate", url) == recorded
 
 
-def test_a_job_whose_own_request_is_not_recorded_still_raises(tmp_path):
+def test_a_job_whose_own_request_is_not_recorded_still_raises(vcr, tmp_path):
     with server_with_notes("1.39.0", 3) as url, vcr.use_cassette(tmp_path / "other.yaml"):
         run("skip", url)
 
