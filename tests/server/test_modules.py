@@ -82,6 +82,8 @@ def fill(url, providers):
 
 
 class ThroughGateway:
+    only_forwards = False  # the lookups are left to the gateway
+
     def __init__(self, url):
         transport = HttpTransport(ServerUrl.parse(url))
         self.gateway, self.close = Gateway(url, transport), transport.close
