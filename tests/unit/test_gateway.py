@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
+from tests.support.definitions import typed
 from tests.support.messages import reply_with
 from tests.support.stand_ins import URL, UUID, answer
 from weaviate.connect.flow import drive
@@ -355,9 +356,11 @@ def test_a_huge_number_beside_a_vector_is_an_error_of_the_query():
     ids=["text", "variable"],
 )
 def test_a_vector_search_is_ranked_to_its_depth(body):
-    server = Server(messages=reply_with("SearchReply", {"results": [ROW | {"metadata": {"id": UUID}}]}))
+    hit = reply_with("SearchReply", {"results": [ROW | {"metadata": {"id": UUID}}]})
+    server = Server(messages=hit, others=answer(200, {"class": "Article", "properties": typed(title="text")}))
 
     response = ask(Gateway(URL, server), body)
 
     assert response.json() == ARTICLES
-    assert [decode("SearchRequest", request.content)["limit"] for request in server.requests[1:]] == [50, 1]
+    searches = [request for request in server.requests if request.target.endswith("/Search")]
+    assert [decode("SearchRequest", request.content)["limit"] for request in searches] == [50, 1]
