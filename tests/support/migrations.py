@@ -1,5 +1,7 @@
 """A small migration whose requests a test can intercept, and servers on which it goes wrong."""
 
+import json
+import re
 import threading
 from dataclasses import replace
 
@@ -109,9 +111,11 @@ class OldServer(ScriptedLocalMode):
 
 
 UNCHANGED = {ONE: ({"words": "1"}, [1.0]), TWO: ({"words": "2"}, [2.0])}
+TALLY = "00000000-0000-4000-8000-000000000004"
 # The checkpoints that are written at these moments contain these texts.
 BEFORE_READ_ONLY = r"is_read_only\":true"
 BEFORE_SWITCH = r"phase\":\"switch"
+BEFORE_REFILL = r"phase\":\"refill"
 AFTER_REFILL = rf"refilled_to\":[\"\",\"{TWO}"
 
 
@@ -183,6 +187,25 @@ def kill_at(scene, part):
 
     with pytest.raises(Crash):
         Worker(scene, crash).apply()
+
+
+def hiding(key, *names, since=""):
+    """Return a script that leaves an object or tenant out of the lists of these classes, from some request on."""
+    begun = []
+
+    def script(request, send):
+        if since.encode() in (request.content or b""):
+            begun.append(request)
+        response = send(request)
+        is_list = any(re.search(f"class={name}(&|$)|/{name}/tenants$", request.target) for name in names)
+        if not (begun and is_list and request.method == "GET" and response.status_code == 200):
+            return response
+        body = json.loads(response.content)
+        items = body if isinstance(body, list) else body["objects"]
+        items[:] = [item for item in items if key not in (item.get("id"), item.get("name"))]
+        return replace(response, content=json.dumps(body).encode())
+
+    return script
 
 
 class RefusedIndex(Remote):
