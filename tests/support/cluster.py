@@ -5,8 +5,10 @@ The statuses and texts are those of three nodes of Weaviate 1.39 with roles.
 
 import json
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from urllib.parse import parse_qsl
+
+from graphql import parse, print_ast
 
 from tests.support.stand_ins import ScriptedLocalMode, answer
 from weaviate.connect import Deadline, Response
@@ -59,6 +61,11 @@ class Asked:
         return self.kind == "Aggregate" and given <= {"collection", "objectsCount", "tenant"}
 
     @property
+    def loads_whole_objects(self):
+        """True for a GraphQL cursor that selects the vector. Any other query loses values in some layout of shards."""
+        return re.search(r"\bafter:.*_additional.*\bvector\b", self.body.get("query", "")) is not None
+
+    @property
     def is_write(self):
         return self.is_one_of(WRITES) and not self.body.get("dryRun")
 
@@ -71,6 +78,9 @@ NODES, READY = "GET /nodes.*", "GET /.well-known/ready"
 SHARDS = "GET /schema/{className}/shards"
 NO_HOST = 'resolve node name "node3" to host'
 
+WITH_PARTIAL_REPAIR = ("1.24.26", "1.30.23", "1.35.23", "1.38.6", "")
+"""Versions that repair a replica with only the values that a query has loaded, or that are not known to do better."""
+
 
 class ClusterNode(ScriptedLocalMode):
     """The node that a client talks to. `own` is its replica of the class, and `majority` that of the other nodes.
@@ -81,17 +91,22 @@ class ClusterNode(ScriptedLocalMode):
     * `lists_lost_nodes` says whether the cluster still reports them, as unavailable.
     * `key` is the name of the client's role in `LACKS`.
     * `is_starting` lets `while_loading` answer first.
+    * `version` is the version that the node reports, if it is not that of local mode.
+    * `missed` has the uuids whose last write a third replica has missed. A read at QUORUM or ALL repairs them. If the
+      version is one of `WITH_PARTIAL_REPAIR`, a query erases their values there instead, and they join `emptied`.
 
     `lose_shard` takes away a shard that has no replica.
     """
 
     nodes, lost, lists_lost_nodes = 3, 0, True
     key, is_starting = None, False
+    version = None
 
     def __init__(self, majority=None, tenant=None, **options):
         super().__init__(**options)
         self.tenant, self.asked = tenant, []
         self.away = {}
+        self.missed, self.emptied = set(), set()
         self.own = Replica(self.local, tenant)
         self.majority = Replica(majority, tenant) if majority else self.own
 
@@ -105,6 +120,10 @@ class ClusterNode(ScriptedLocalMode):
         if self.away and (failure := self._without_shard(asked, request)):
             return failure
         response = send(request) if self.majority is self.own else self._with_stale_replica(asked, request)
+        if self.missed and asked.level in {"QUORUM", "ALL"} and response.status_code < 300:
+            self._repair_third_replica(asked, request)
+        if self.version is not None and asked.path == "/meta":
+            return replace(response, content=json.dumps(response.json() | {"version": self.version}).encode())
         return self._of_all_nodes(response) if asked.is_one_of(NODES) and response.status_code == 200 else response
 
     def outage(self, asked):
@@ -175,11 +194,36 @@ class ClusterNode(ScriptedLocalMode):
             else:
                 self.own.ask("DELETE", f"/objects/{CLASS}/{uuid}?tenant={self.tenant or ''}")
 
+    def _repair_third_replica(self, asked, request):
+        if asked.is_one_of(ONE_OBJECT):
+            self.missed.discard(asked.path.rpartition("/")[2])
+        elif asked.is_one_of(QUERY):
+            results = self.own.send(replace(request, content=_selecting_uuids(asked))).content
+            repaired = {uuid for uuid in self.missed if uuid.encode() in results}
+            self.missed -= repaired
+            if self.version in WITH_PARTIAL_REPAIR and not asked.loads_whole_objects:
+                self.emptied |= repaired
+
     def _of_all_nodes(self, response):
         (node,) = response.json()["nodes"]
         lost = node | {"status": "UNAVAILABLE", "shards": None}
         nodes = [node] * (self.nodes - self.lost) + [lost] * (self.lost if self.lists_lost_nodes else 0)
         return answer(200, {"nodes": [each | {"name": f"node{number}"} for number, each in enumerate(nodes, 1)]})
+
+
+def _selecting_uuids(asked):
+    """Return the body of a query that has the same results, and selects their uuids."""
+    if asked.kind == "Search":
+        return encode("SearchRequest", asked.body | {"metadata": {"uuid": True}})
+    (operation,) = parse(asked.body["query"]).definitions
+    roots = [root for root in operation.selection_set.selections if root.name.value == "Get"]
+    classes = [each for root in roots for each in root.selection_set.selections]
+    fields = [
+        f"class{number}: {each.name.value}({' '.join(map(print_ast, each.arguments))}) {{ _additional {{ id }} }}"
+        for number, each in enumerate(classes)
+        if each.arguments
+    ]
+    return json.dumps({"query": f"{{ Get {{ {' '.join(fields)} }} }}"}).encode()
 
 
 class Replica:

@@ -16,10 +16,13 @@ from urllib.parse import quote, unquote
 import orjson
 from graphql import GraphQLError
 
+from weaviate._core.arguments import release_numbers
 from weaviate._query.api_choice import answer_by_messages
 from weaviate._query.class_request import merged_roots
 from weaviate._query.search_depth import answer_with_depth, depth_searches
-from weaviate._query.staged_query import INVALID_QUERY
+from weaviate._query.staged_query import INVALID_QUERY, QueryContext, StagedQuery, run_stages
+from weaviate._query.workarounds.whole_repairs import compare_safely, compares_replicas, repairs_whole_objects
+from weaviate._server.catalog import Catalog, read_meta
 from weaviate._server.error_texts import graphql_refusal
 from weaviate.connect.authentication import cluster_headers
 from weaviate.connect.connection import BaseConnection
@@ -107,7 +110,7 @@ class _Query:
             raise InvalidBodyError("operationName must be a string")
         return cls(text, variables, name)
 
-    def answer(self, names: KnownNames) -> Flow[JsonObject]:
+    def answer(self, context: QueryContext) -> Flow[JsonObject]:
         """Translate the GraphQL query to search messages, send them, and return the result as a GraphQL response."""
         query: QueryLike = QueryText(self.text)
         if "$" in self.text:
@@ -120,23 +123,35 @@ class _Query:
             except (QueryTypeError, QueryValueError) as error:
                 return {"errors": [{"locations": [], "message": str(error), "path": None}]}
         try:
-            with_depth = self._with_depth(query, names) if self._may_have_depth() else None
+            with_depth = self._with_depth(query, context) if self._may_have_depth() else None
         except (QueryTypeError, QueryValueError) as error:
             return {"errors": [{"locations": [], "message": str(error), "path": None}]}
         if with_depth is not None:
             return (yield from with_depth)
-        return (yield from answer_by_messages(query, names, self.variables, self.operation_name))
+        return (yield from self._send(query, self.operation_name, context))
 
     def _may_have_depth(self) -> bool:
         """Return False if the text shows that no search has a `depth`, so that the query need not be read for one."""
         has_search = any(name in self.text for name in DEPTH_SEARCHES)
         return has_search and ("depth" in self.text or bool(self.variables))
 
-    def _with_depth(self, query: QueryLike, names: KnownNames) -> Flow[JsonObject] | None:
+    def _send(self, query: QueryLike, operation_name: str | None, context: QueryContext) -> Flow[JsonObject]:
+        """Answer a query with search messages that damage no replica."""
+
+        def by_messages(staged: StagedQuery) -> Flow[JsonObject]:
+            return answer_by_messages(staged, context.names, self.variables, staged.operation_name)
+
+        if "consistencyLevel" in self.text:
+            staged = StagedQuery(query, operation_name, context)
+            if compares_replicas(staged) and not repairs_whole_objects((yield from _release(context.catalog))):
+                return (yield from run_stages((compare_safely, by_messages), staged))
+        return (yield from answer_by_messages(query, context.names, self.variables, operation_name))
+
+    def _with_depth(self, query: QueryLike, context: QueryContext) -> Flow[JsonObject] | None:
         """Return the flow that answers a query with a search that sets `depth`, or None for other queries."""
 
         def ask(roots: Sequence[SelectedField]) -> Flow[JsonObject]:
-            return answer_by_messages(QueryDocument(document_of(roots)), names)
+            return self._send(QueryDocument(document_of(roots)), None, context)
 
         try:
             roots, classes = merged_roots(query.ast(), self.variables, self.operation_name)
@@ -144,6 +159,17 @@ class _Query:
             return None  # `answer_by_messages` reports the error
         searches = depth_searches(classes)
         return cast("Flow[JsonObject]", answer_with_depth(roots, searches, ask)) if searches else None
+
+
+def _release(catalog: Catalog) -> Flow[tuple[int, ...]]:
+    """Return the server's version, or () if the caller can't read it. A gateway outlives upgrades and rollbacks."""
+    meta, is_current = catalog.recall(read_meta)
+    if not is_current:
+        try:
+            meta = yield from catalog.learn(read_meta, read_meta())
+        except (ResponseCannotBeDecodedException, UnexpectedStatusCodeException):
+            return ()
+    return release_numbers(str(meta.get("version") or ""))
 
 
 class Gateway:
@@ -306,7 +332,7 @@ class Gateway:
         connection = self._connect(_without_content(request))
         answers: list[JsonObject] = []
         for query in queries:
-            flow = query.answer(caller.names)
+            flow = query.answer(QueryContext(connection, caller.catalog, caller.names))
             try:
                 answers.append((yield from connection.steps(flow)))
             except GraphQLRequiredError as error:
@@ -391,6 +417,7 @@ class Caller:
     """Cached state for a credential that the server accepted: schema names, GraphQL availability and CORS headers."""
 
     expires: float
+    catalog: Catalog
     names: KnownNames
     is_graphql_off: bool = False
     cors_headers: Mapping[str, str] = field(default_factory=dict[str, str])
@@ -415,7 +442,9 @@ class Callers:
         """Record that the server accepted a request's credentials, and return the cached caller."""
         with self._lock:
             self._drop_oldest()
-            return self._callers.setdefault(_key(request), Caller(self._clock() + _LIFETIME, KnownNames(self._apis)))
+            catalog = Catalog(self._apis)
+            caller = Caller(self._clock() + _LIFETIME, catalog, KnownNames(self._apis, catalog))
+            return self._callers.setdefault(_key(request), caller)
 
     def forget(self, request: Request) -> None:
         """Remove a request's credentials from the cache."""

@@ -101,6 +101,19 @@ def test_replicas_that_the_user_made_read_only_have_to_be_equal():
     assert scene.objects() == CONVERTED
 
 
+def test_a_stale_object_stops_the_run_although_a_second_query_calls_it_consistent():
+    class ReportsOneStaleObject(Cluster):
+        def respond(self, line, body, send):
+            self.newer = {ONE if b"ContainsAny" in body else TWO: 7}
+            return super().respond(line, body, send)
+
+    scene = ReportsOneStaleObject()
+    scene.client.schema.update_class_shard("Article", "READONLY")
+
+    with pytest.raises(MigrationError, match="the replicas of Article differ"):
+        scene.apply()
+
+
 LETTERS = [f"{digit}bcdefab-cdef-4abc-8def-abcdefabcdef" for digit in "0abcde"]
 SPELLINGS = {
     "lower case": str,
