@@ -32,6 +32,7 @@ COMMITS = {
     "0.9.0": "8a7eadad",
     "0.12.0": "abbe0837",
     "0.13.0": "eb8e7979",
+    "0.17.0": "b4ee40ab",
 }
 SCENES = [("new alias", ""), ("moved alias", "a"), ("refill", "a"), ("alias to class", "")]
 PROGRAM = """
@@ -124,6 +125,12 @@ def of_0_13_0(interrupt):
     return interrupt("0.13.0", 3)
 
 
+@pytest.fixture(scope="module")
+def of_0_17_0(interrupt):
+    """The files of the last version whose refills have no tally."""
+    return interrupt("0.17.0", 2)
+
+
 def opened(file, folder):
     return weaviate.Client(path=shutil.copy(file, folder))
 
@@ -135,7 +142,15 @@ def objects(client, name="Article", tenant=None):
 
 @pytest.mark.parametrize(
     ("fixture", "least"),
-    [("interrupted", 50), ("in_format_2", 25), ("of_0_7_0", 50), ("of_0_8_0", 50), ("of_0_9_0", 50), ("of_0_13_0", 25)],
+    [
+        ("interrupted", 50),
+        ("in_format_2", 25),
+        ("of_0_7_0", 50),
+        ("of_0_8_0", 50),
+        ("of_0_9_0", 50),
+        ("of_0_13_0", 25),
+        ("of_0_17_0", 35),
+    ],
 )
 def test_every_checkpoint_continues(fixture, least, request, tmp_path):
     files = sorted(request.getfixturevalue(fixture).glob("*.db"))
@@ -326,10 +341,11 @@ def test_0_13_0_refuses_the_switch_of_a_refill_with_rq_and_this_version_finishes
             assert (objects(client), class_names(client)) == (CONVERTED, ["Article"]), file.name
 
 
-def test_0_13_0_finishes_a_refill_without_rq(run_release, tmp_path):
+@pytest.mark.parametrize("version", ["0.13.0", "0.17.0"])
+def test_an_earlier_release_finishes_a_refill_without_rq(version, run_release, tmp_path):
     files = killed_refills(tmp_path, OLD)
 
-    run_release(tmp_path, "0.13.0", ROLLBACK_PROGRAM, json.dumps(WANTED))
+    run_release(tmp_path, version, ROLLBACK_PROGRAM, json.dumps(WANTED))
 
     for file in files:
         with weaviate.Client(path=file) as client:
