@@ -5,7 +5,7 @@ import json
 import pytest
 
 from tests.support.definitions import stored, typed
-from tests.support.stand_ins import DisguisedLocalMode, answer
+from tests.support.stand_ins import DisguisedLocalMode, answer, disguised
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.util import generate_uuid5
 
@@ -149,6 +149,17 @@ def test_a_delete_by_whole_values_is_split_too():
         where = {"path": ["kind"], "operator": "Equal", "valueText": "cold store"}
 
         assert client.batch.delete_objects("Depot", where, exact=True)["results"]["successful"] == 90
+
+
+def test_the_lookup_of_a_workaround_joins_the_rows_of_all_its_parts():
+    """Old servers can match a former location, so the client reads the places of all matches by their uuids."""
+    proxy = Proxy(answers={"/v1/meta": disguised(answer(200, {"version": "1.24.26"}))})
+    with depots(proxy) as client:
+        proxy.most_bytes = 1000
+
+        client.batch.delete_objects("Depot", IN_BASEL)
+
+        assert stored(client, "Depot").keys() == {*UUIDS} - {*UUIDS[::3]}
 
 
 def test_an_import_still_looks_up_its_rows_in_bulk():

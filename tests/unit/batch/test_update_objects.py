@@ -365,3 +365,16 @@ def test_a_vector_for_all_matches_does_not_become_a_property(client):
 
     assert client.data_object.get_by_id(A, class_name="Article", with_vector=True)["vector"] == [1, 2]
     assert values(client, "vector") == [None, None]
+
+
+def test_the_vector_that_a_patch_keeps_is_read_at_the_level_of_the_update():
+    server = Server(vectorizer=HashingVectorizer())
+    with weaviate.Client(URL, transport=server) as client:
+        client.schema.create_class({"class": "Article", "vectorizer": "text2vec-openai"})
+        client.data_object.create({"title": "a", "summary": "b"}, "Article", A)
+
+        client.batch.configure(consistency_level="ALL").update_objects("Article", [{"id": A, "summary": None}])
+
+    reads = [request.target for request in server.requests if request.method == "GET" and A in request.target]
+    assert reads
+    assert all("consistency_level=ALL" in target for target in reads)
