@@ -21,7 +21,7 @@ from weaviate._query.api_choice import answer_by_messages
 from weaviate._query.class_request import merged_roots
 from weaviate._query.search_depth import answer_with_depth, depth_searches
 from weaviate._query.staged_query import INVALID_QUERY, QueryContext, StagedQuery, run_stages
-from weaviate._query.workarounds.whole_repairs import compare_safely, compares_replicas, repairs_whole_objects
+from weaviate._query.workarounds.whole_repairs import compare_safely, repairs_whole_objects
 from weaviate._server.catalog import Catalog, read_meta
 from weaviate._server.error_texts import graphql_refusal
 from weaviate.connect.authentication import cluster_headers
@@ -122,43 +122,46 @@ class _Query:
                 pass  # `answer_by_messages` reports the error
             except (QueryTypeError, QueryValueError) as error:
                 return {"errors": [{"locations": [], "message": str(error), "path": None}]}
+        is_safe = "consistencyLevel" not in self.text or repairs_whole_objects((yield from _release(context.catalog)))
         try:
-            with_depth = self._with_depth(query, context) if self._may_have_depth() else None
+            with_depth = self._with_depth(query, context, is_safe=is_safe) if self._may_have_depth() else None
         except (QueryTypeError, QueryValueError) as error:
             return {"errors": [{"locations": [], "message": str(error), "path": None}]}
         if with_depth is not None:
             return (yield from with_depth)
-        return (yield from self._send(query, self.operation_name, context))
+        return (yield from self._send(query, self.operation_name, context, is_safe=is_safe))
 
     def _may_have_depth(self) -> bool:
         """Return False if the text shows that no search has a `depth`, so that the query need not be read for one."""
         has_search = any(name in self.text for name in DEPTH_SEARCHES)
         return has_search and ("depth" in self.text or bool(self.variables))
 
-    def _send(self, query: QueryLike, operation_name: str | None, context: QueryContext) -> Flow[JsonObject]:
-        """Answer a query with search messages that damage no replica."""
+    def _send(
+        self, query: QueryLike, operation_name: str | None, context: QueryContext, *, is_safe: bool
+    ) -> Flow[JsonObject]:
+        """Answer a query with search messages. `is_safe` is True if the plain messages can't damage a replica."""
 
         def by_messages(staged: StagedQuery) -> Flow[JsonObject]:
             return answer_by_messages(staged, context.names, self.variables, staged.operation_name)
 
-        if "consistencyLevel" in self.text:
-            staged = StagedQuery(query, operation_name, context)
-            if compares_replicas(staged) and not repairs_whole_objects((yield from _release(context.catalog))):
-                return (yield from run_stages((compare_safely, by_messages), staged))
-        return (yield from answer_by_messages(query, context.names, self.variables, operation_name))
+        if is_safe:
+            return answer_by_messages(query, context.names, self.variables, operation_name)
+        return run_stages((compare_safely, by_messages), StagedQuery(query, operation_name, context))
 
-    def _with_depth(self, query: QueryLike, context: QueryContext) -> Flow[JsonObject] | None:
+    def _with_depth(self, query: QueryLike, context: QueryContext, *, is_safe: bool) -> Flow[JsonObject] | None:
         """Return the flow that answers a query with a search that sets `depth`, or None for other queries."""
 
         def ask(roots: Sequence[SelectedField]) -> Flow[JsonObject]:
-            return self._send(QueryDocument(document_of(roots)), None, context)
+            return self._send(QueryDocument(document_of(roots)), None, context, is_safe=is_safe)
 
         try:
             roots, classes = merged_roots(query.ast(), self.variables, self.operation_name)
         except INVALID_QUERY:
             return None  # `answer_by_messages` reports the error
         searches = depth_searches(classes)
-        return cast("Flow[JsonObject]", answer_with_depth(roots, searches, ask)) if searches else None
+        if not searches:
+            return None
+        return cast("Flow[JsonObject]", answer_with_depth(roots, searches, ask, compares_ranking=is_safe))
 
 
 def _release(catalog: Catalog) -> Flow[tuple[int, ...]]:
