@@ -1,7 +1,7 @@
 """Make each call on three nodes of which one is down.
 
     python -m tests.programs.calls_with_node_down VERSION [SCENARIO...]
-    python -m tests.programs.calls_with_node_down VERSION --unreplicated [--jobs NAME...]
+    python -m tests.programs.calls_with_node_down VERSION --unreplicated [--jobs NAME...] [--faults FAULT...]
 
 All calls start in the first second after a follower or the leader was killed or frozen, before the cluster has noticed
 it. Each is made twice at once: by a default client, and with `repairs=False` and no progress bar. The first may take
@@ -9,8 +9,9 @@ twice the time of the second, plus a second. Every job must finish. Reads of one
 Deletions need the leader with `repairs=False`, so their second call is a bare message, as weaviate-client 4 sends it.
 An exact delete compares the replicas, for which the server itself waits 30 seconds for a frozen node.
 
-With `--unreplicated`, the classes have no replicas, and a node is shut down or killed at drawn moments of each job. A job
-must reach all objects, or say that it failed. See `drawn_outages.py`. The job `RayRead` needs Ray.
+With `--unreplicated`, the classes have no replicas, and a node is shut down, killed or frozen at drawn moments of each
+job. A job must reach all objects, or say that it failed. `schema.apply` must lose none, even if it fails and is repeated
+with `accept=["writers"]`. See `drawn_outages.py`. The job `RayRead` needs Ray.
 
 `failed_calls` is the last part of `ledger_on_cluster`. It checks the results at QUORUM, after the cluster has noticed
 the loss. Its calls are those that weaviate-client 4 can make then, by its names. Each has a class of its own, so that
@@ -19,21 +20,20 @@ none repairs a replica for another. Jobs go to a node that has missed all object
 
 import argparse
 import logging
-import signal
 import sys
 import tempfile
 import threading
 import time
 import warnings
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import ExitStack, suppress
 from functools import partial
 from typing import NamedTuple
 from uuid import UUID
 
 import weaviate
 from tests.programs import unreplicated_jobs
-from tests.programs.drawn_outages import check_outages
+from tests.programs.drawn_outages import FAULTS, check_outages, node_away
 from tests.programs.three_nodes import NODES, ThreeNodes
 from weaviate.connect import message_api
 from weaviate.exceptions import WeaviateBaseError
@@ -344,19 +344,6 @@ def _time_calls(url, fault):
     return timings
 
 
-@contextmanager
-def _lost(cluster, node, *, is_frozen):
-    if is_frozen:
-        cluster.processes[node].send_signal(signal.SIGSTOP)
-    else:
-        cluster.kill(node)
-    yield
-    if is_frozen:
-        cluster.processes[node].send_signal(signal.SIGCONT)
-    else:
-        cluster.start(node)
-
-
 def _leader(cluster):
     with cluster.http() as http:
         statistics = http.get(f"{cluster.urls[0]}/v1/cluster/statistics").json()["statistics"]
@@ -392,7 +379,7 @@ def check_scenario(cluster, scenario):
     leader = _leader(cluster)
     asked, follower = (node for node in NODES if node != leader)
     is_frozen = "frozen" in scenario
-    fault = _lost(cluster, leader if "leader" in scenario else follower, is_frozen=is_frozen)
+    fault = node_away(cluster, leader if "leader" in scenario else follower, "freeze" if is_frozen else "kill")
     timings = _time_calls(cluster.urls[asked], fault)
     problems = {call: _slow_or_failed(call, *pair, is_frozen=is_frozen) for call, pair in timings.items()}
     for call, (default, plain) in timings.items():
@@ -407,6 +394,7 @@ def main():
     parser.add_argument("scenarios", nargs="*", help=f"some of {', '.join(SCENARIOS)}. The default is all")
     parser.add_argument("--unreplicated", action="store_true", help="run jobs on classes without replicas instead")
     parser.add_argument("--jobs", nargs="+", choices=jobs, default=[*jobs], help="with --unreplicated: only these")
+    parser.add_argument("--faults", nargs="+", choices=FAULTS, default=FAULTS, help="with --unreplicated: only these")
     parser.add_argument("--outages", type=int, default=20, help="with --unreplicated: the number for each job")
     parser.add_argument("--first", type=int, default=0, help="with --unreplicated: the first seed")
     arguments = parser.parse_args()
@@ -418,7 +406,7 @@ def main():
     logging.disable()
     if arguments.unreplicated:
         kinds = [jobs[name] for name in arguments.jobs]
-        sys.exit(bool(check_outages(arguments.version, kinds, arguments.outages, arguments.first)))
+        sys.exit(bool(check_outages(arguments.version, kinds, arguments.faults, arguments.outages, arguments.first)))
     with tempfile.TemporaryDirectory() as folder, ThreeNodes(arguments.version, folder) as cluster:
         with weaviate.Client(cluster.urls[_leader(cluster)]) as client:  # a follower may lag behind its own changes
             client.schema.create_class({"class": "Source", "replicationConfig": {"factor": 3}})

@@ -1,15 +1,17 @@
 """`calls_with_node_down --unreplicated`: a node leaves in the middle of jobs on classes without replicas.
 
 One outage meets all jobs. Each job talks to the cluster through a proxy, which holds it before a drawn request. When all
-jobs are there, a drawn node is shut down or killed. Each job goes on at once, or at a drawn time before the restart.
+jobs are there, a drawn node is shut down, killed or frozen. Each job goes on at once, or at a drawn time before the
+node is back.
 """
 
+import signal
 import tempfile
 import threading
 import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, nullcontext, suppress
+from contextlib import closing, contextmanager, nullcontext, suppress
 from http.client import HTTPConnection
 from pathlib import Path
 from random import Random
@@ -21,8 +23,13 @@ from tests.support import ray_cluster
 from tests.support.web_servers import QuietHandler, WebServer, running
 from weaviate.exceptions import WeaviateBaseError
 
-SECONDS_AWAY = 9
+FAULTS = ("stop", "kill", "freeze")
+
+SECONDS_AWAY = 10
 """The cluster notices a killed node after about five seconds. Only then does it leave out that node's shards."""
+
+DOWNLOAD_SECONDS = 0.4
+"""The time that a page takes during an outage, as a large one does. A node that has thawed can rejoin meanwhile."""
 
 OUTCOMES = WHOLE, LOUD, SILENT = "whole", "failed loudly", "silent part"
 
@@ -37,12 +44,14 @@ class Forwarder(QuietHandler):
 
     def forward(self):
         body = self.read_body()
+        self.server.job.note_request(self.command, self.path)
         self.server.hold(self.path)
         with closing(HTTPConnection("127.0.0.1", self.server.target)) as node:
             node.request(self.command, self.path, body, dict(self.headers))
             response = node.getresponse()
             own = {"content-length", "date", "transfer-encoding"}
             headers = [(name, value) for name, value in response.getheaders() if name.lower() not in own]
+            self.server.delay_page(self.path)
             self.answer(response.status, response.read(), *headers)
 
     do_DELETE = do_GET = do_HEAD = do_PATCH = do_POST = do_PUT = forward
@@ -84,6 +93,11 @@ class HeldRun(WebServer):
             if self.steps > self.moment and self.job.waits_for_return(path):
                 self.node_is_back.wait()
 
+    def delay_page(self, path):
+        is_page = path.startswith(("/v1/objects?", "/v1/graphql")) or path.endswith("/Search")
+        if is_page and self.has_reached_moment and not self.node_is_back.is_set():
+            time.sleep(DOWNLOAD_SECONDS)
+
     def run(self):
         try:
             with running(self), weaviate.Client(self.url) as client:
@@ -95,6 +109,8 @@ class HeldRun(WebServer):
 
     def outcome(self):
         """Return one of `OUTCOMES`, and the details."""
+        if self.error:
+            self.job.recover()
         if destroyed := self.job.destroyed():
             return SILENT, f"{destroyed} of {self.job.size} objects are lost"
         if self.error:
@@ -113,8 +129,24 @@ def count_steps(cluster, job):
     return run.steps
 
 
-def run_with_outage(cluster, node, end_node, delays):
-    """Let the runs reach their moments, and restart a node. `delays` has the seconds after which each run goes on."""
+@contextmanager
+def node_away(cluster, node, fault):
+    """Take a node away by one of `FAULTS`, until the end of the block."""
+    if fault == "freeze":
+        cluster.processes[node].send_signal(signal.SIGSTOP)
+    elif fault == "kill":
+        cluster.kill(node)
+    else:
+        cluster.stop(node)
+    yield
+    if fault == "freeze":
+        cluster.processes[node].send_signal(signal.SIGCONT)
+    else:
+        cluster.start(node)
+
+
+def run_with_outage(cluster, node, fault, delays):
+    """Let the runs reach their moments, and take a node away. `delays` has the seconds after which each run goes on."""
     with ThreadPoolExecutor(len(delays)) as pool:
         futures = [pool.submit(run.run) for run in delays]
         try:
@@ -122,10 +154,9 @@ def run_with_outage(cluster, node, end_node, delays):
                 run.is_held_or_over.wait()
             for run, delay in delays.items():
                 threading.Timer(delay, run.may_go_on.set).start()
-            restart = time.monotonic() + SECONDS_AWAY
-            end_node(node)
-            time.sleep(max(0, restart - time.monotonic()))
-            cluster.start(node)
+            back_at = time.monotonic() + SECONDS_AWAY
+            with node_away(cluster, node, fault):
+                time.sleep(max(0, back_at - time.monotonic()))
             cluster.wait_until_healthy()
         finally:
             for run in delays:
@@ -136,18 +167,17 @@ def run_with_outage(cluster, node, end_node, delays):
     cluster.wait_for_leader(NODES)
 
 
-def check_outage(cluster, steps, seed):
+def check_outage(cluster, steps, fault, seed):
     """Print what one outage does to the jobs, and return the outcome of each job that it has met."""
     random = Random(seed)
     lost, asked = random.sample(NODES, 2)
-    end_node = cluster.kill if seed % 2 else cluster.stop
-    print(f"seed {seed}: {end_node.__name__} node {lost}, jobs ask node {asked}", flush=True)
+    print(f"seed {seed}: {fault} node {lost}, jobs ask node {asked}", flush=True)
     delays = {}
     for job, count in steps.items():
         job.prepare()
         run = HeldRun(job, cluster.ports[asked].http, moment=random.randint(1, count))
         delays[run] = random.uniform(0, 0.2 if random.random() < 0.25 else SECONDS_AWAY - 1)
-    run_with_outage(cluster, lost, end_node, delays)
+    run_with_outage(cluster, lost, fault, delays)
     outcomes = {}
     for run, delay in delays.items():
         outcome, details = run.outcome()
@@ -160,7 +190,7 @@ def check_outage(cluster, steps, seed):
     return outcomes
 
 
-def check_outages(version, kinds, outages, seed):
+def check_outages(version, kinds, faults, outages, seed):
     """Let each kind of job meet this number of outages, and return how often a job reported success for a part."""
     with (
         tempfile.TemporaryDirectory() as folder,
@@ -174,7 +204,8 @@ def check_outages(version, kinds, outages, seed):
         steps = {job: count_steps(cluster, job) for job in jobs}
         counts = {job: Counter() for job in jobs}
         while unfinished := {job: steps[job] for job in jobs if counts[job].total() < outages}:
-            for job, outcome in check_outage(cluster, unfinished, seed).items():
+            fault = faults[seed % len(faults)]
+            for job, outcome in check_outage(cluster, unfinished, fault, seed).items():
                 counts[job][outcome] += 1
             seed += 1
     for job, count in counts.items():

@@ -1,13 +1,18 @@
 """Change small classes on three nodes, with blind deletes, overwrites, a restarted node and `kill -9` of the command.
 
     python -m tests.programs.migrate_on_cluster VERSION FIRST_SEED LAST_SEED [--named-vectors [--plain-list]]
+    python -m tests.programs.migrate_on_cluster VERSION FIRST_SEED LAST_SEED --self-references
 
 A run must succeed with every acknowledged write and delete in effect, or stop with an error and a class that takes
 writes. Then the writer pauses and does what the error says, and the command must succeed with everything in effect.
+In a class with replicas, each object is read from each node.
 
 With `--named-vectors`, the classes have two named vectors, one shard or three, and no replicas. Run that on 1.35, whose
 list lacks the named vectors of other nodes. `--plain-list` turns the workaround for this bug off. A run may then stop for
 good, if it leaves the class as it was.
+
+With `--self-references`, the classes have three replicas, and each object refers to the next one. Run that on 1.30 and
+1.35, where a batch of references makes replicas differ, and a query that compares them can empty the older ones.
 """
 
 import argparse
@@ -28,7 +33,7 @@ from random import Random
 import httpx
 
 import weaviate
-from tests.programs.three_nodes import ThreeNodes
+from tests.programs.three_nodes import NODES, ThreeNodes
 from weaviate.util import generate_uuid5
 
 COUNT = 120
@@ -69,6 +74,9 @@ class Run:
         self.factor = 1 if self.has_named_vectors else (1, 3)[seed % 2]
         self.shards = (1, 3)[seed % 2] if self.has_named_vectors else 3
         self.way = ("refill", "new alias", "moved alias")[seed // 2 % 3] if options.version >= "1.32" else "refill"
+        self.has_references = options.self_references
+        if self.has_references:
+            self.factor, self.way = 3, "refill"  # a reference can't point to an alias
         self.writer = self.random.choice(["before", "before", "always", "always", "from the switch"])
         self.restart = self.random.choice(["before", "before", *MOMENTS])
         self.kill = self.random.choice(list(MOMENTS))
@@ -85,6 +93,8 @@ class Run:
         stored = f"{self.name}_v2" if self.way == "moved alias" else self.name
         properties = [{"name": name, "dataType": ["text"]} for name in ("body", "words")]
         definition = {"class": stored, "properties": properties, "replicationConfig": {"factor": self.factor}}
+        if self.has_references:
+            properties.append({"name": "next", "dataType": [stored]})
         if self.has_named_vectors:
             settings = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
             definition["vectorConfig"] = {"cover": settings, "plot": settings}
@@ -99,6 +109,14 @@ class Run:
                 return
             time.sleep(1)
         raise AssertionError(text[:1000])
+
+    def beacon(self, number):
+        return f"weaviate://localhost/{self.name}/{generate_uuid5(number % COUNT)}"
+
+    def link(self):
+        references = [{"from": f"{self.beacon(number)}/next", "to": self.beacon(number + 1)} for number in range(COUNT)]
+        text = self.call("POST", "/batch/references?consistency_level=ALL", references).text
+        assert "error" not in text, text[:1000]
 
     def item(self, uuid, number, **more):
         return {"class": self.name, "id": uuid, "properties": {"body": f"n{number}", **more}, **self.vectors(number)}
@@ -209,23 +227,34 @@ class Run:
                 assert None in self.states[uuid], "only a delete can be in conflict"
                 self.put(uuid, None, "ALL")
         views = [{uuid: self.read(uuid) for uuid in self.states}]  # the copy was made from the list
+        for node in NODES if self.factor > 1 else ():
+            views.append({uuid: self.read(uuid, node_name=f"weaviate-{node}") for uuid in self.states})
         for url in self.cluster.urls:
             with weaviate.Client(url) as client:
                 views.append({item["id"]: item for item in client.data_object.iterate(self.name, include=["vector"])})
         uuids = set().union(*views)
         return {uuid for uuid in uuids for view in views if not self.is_right(uuid, view.get(uuid), type_of_words)}
 
-    def read(self, uuid):
-        response = self.call("GET", f"/objects/{self.name}/{uuid}?include=vector")
+    def read(self, uuid, **parameters):
+        response = self.call("GET", f"/objects/{self.name}/{uuid}", params={"include": "vector", **parameters})
         return None if response.status_code == 404 else response.raise_for_status().json()
 
     def is_right(self, uuid, item, type_of_words):
-        number = item and int(item["properties"]["body"][1:])
-        if item and any(item.get(key) != value for key, value in self.vectors(number).items()):
+        states = self.states.get(uuid, {None})
+        if item is None:
+            return None in states
+        properties = item.get("properties") or {}
+        if "body" not in properties:
             return False
-        if item and number < COUNT and item["properties"]["words"] != type_of_words(number):
+        number = int(properties["body"][1:])
+        if any(item.get(key) != value for key, value in self.vectors(number).items()):
             return False
-        return number in self.states.get(uuid, {None})
+        if number < COUNT and properties.get("words") != type_of_words(number):
+            return False
+        beacons = [link["beacon"] for link in properties.get("next") or ()]
+        if number < COUNT and self.has_references and beacons != [self.beacon(number + 1)]:
+            return False
+        return number in states
 
     def is_usable(self, error):
         """Return True if a stopped run has left a class that takes writes, and does not call it incomplete."""
@@ -261,6 +290,8 @@ class Run:
     def run(self):
         """Print what happened, and return the outcome."""
         self.create()
+        if self.has_references:
+            self.link()
         for _ in range(15):
             self.write()
         if self.restart == "before":
@@ -289,6 +320,7 @@ def main():
     parser.add_argument("--offset", type=int, default=0, help="is added to all ports")
     parser.add_argument("--named-vectors", action="store_true", help="use named vectors, and no replicas")
     parser.add_argument("--plain-list", action="store_true", help="turn off the workaround for listed vectors")
+    parser.add_argument("--self-references", action="store_true", help="use replicas, and references within the class")
     options = parser.parse_args()
     logging.getLogger("weaviate").setLevel(logging.ERROR)
     with (

@@ -3,9 +3,11 @@
 import json
 import subprocess
 import sys
+from contextlib import suppress
 
 import weaviate
 from tests.support.definitions import classes_like, prop
+from weaviate.exceptions import MigrationError
 from weaviate.util import generate_uuid5
 
 SETTINGS = {"QUERY_MAXIMUM_RESULTS": 100}
@@ -36,9 +38,11 @@ class Job:
         self.name = type(self).__name__
         self.numbers = range(self.size)
 
+    def definition(self):
+        return {"class": self.name, "vectorizer": "none", "properties": [prop("number", "int"), prop("state", "text")]}
+
     def create(self):
-        properties = [prop("number", "int"), prop("state", "text")]
-        self.client.schema.create_class({"class": self.name, "vectorizer": "none", "properties": properties})
+        self.client.schema.create_class(self.definition())
         self.fill()
 
     def fill(self):
@@ -46,6 +50,9 @@ class Job:
 
     def prepare(self):
         """Undo the last run."""
+
+    def note_request(self, method, path):
+        """Learn of a request of the run, before the node does."""
 
     def has_begun(self):
         """Return True while the requests belong to the part of the call that is tested."""
@@ -57,6 +64,9 @@ class Job:
 
     def run(self, client, url):
         raise NotImplementedError
+
+    def recover(self):
+        """Do what a user does after the run has failed."""
 
     def missed(self, result):
         """Return the number of objects that a successful run has missed or repeated."""
@@ -225,6 +235,98 @@ class BackupOfMigration(Job):
         return self.missed(self.saved()) if self.file.exists() else 0
 
 
+class Migration(Job):
+    """Changes the type of a property, for which the class is copied."""
+
+    size = 230
+    makes_alias: bool
+
+    def own_classes(self):
+        return [name for name in classes_like(self.client, self.name) if name.partition("_")[0] == self.name]
+
+    def prepare(self):
+        for alias in self.client.rest.aliases.get().aliases:
+            if alias.alias.partition("_")[0] == self.name:
+                self.client.rest.aliases.delete(alias.alias)
+        for name in self.own_classes():
+            self.client.schema.delete_class(name)
+        self.create()
+
+    def apply(self, client, **options):
+        wanted = {"class": self.name, "properties": [prop("number", "number")]}
+        client.schema.apply(wanted, alias=self.makes_alias, progress=False, **options)
+
+    def run(self, client, _url):
+        self.apply(client)
+
+    def recover(self):
+        with suppress(MigrationError):  # it may keep the copy
+            self.apply(self.client, accept=["writers"])
+
+    def is_whole(self, properties):
+        return properties.get("state") == "old"
+
+    def numbers_in(self, name):
+        return numbers_of(item for item in self.client.data_object.iterate(name) if self.is_whole(item["properties"]))
+
+    def missed(self, _result):
+        return super().missed(self.numbers_in(self.name))
+
+    def destroyed(self):
+        kept = {number for name in self.own_classes() for number in self.numbers_in(name)}
+        return len(set(self.numbers) - kept)
+
+
+class SwitchToAlias(Migration):
+    makes_alias = True
+
+
+class Refill(Migration):
+    """Meets the outage between the deletes of the class and of its copy, while only the copy has all objects."""
+
+    makes_alias = False
+
+    def prepare(self):
+        super().prepare()
+        self.deleted_classes = set()
+
+    def note_request(self, method, path):
+        if method == "DELETE" and path.startswith("/v1/schema/"):
+            self.deleted_classes.add(path.removeprefix("/v1/schema/"))
+
+    def has_begun(self):
+        return self.name in self.deleted_classes and f"{self.name}_v2" not in self.deleted_classes
+
+
+class TwoShardRefill(Refill):
+    """The copy can have a shard on a node that the new class does not need, so no write notices the outage."""
+
+    def definition(self):
+        return super().definition() | {"shardingConfig": {"desiredCount": 2}}
+
+
+class LinkedRefill(Refill):
+    """Each object refers to the next one."""
+
+    def definition(self):
+        definition = super().definition()
+        definition["properties"].append(prop("next", self.name))
+        return definition
+
+    def next_uuid(self, number):
+        return generate_uuid5((int(number) + 1) % self.size)
+
+    def fill(self):
+        super().fill()
+        with self.client.batch as batch:
+            for number in self.numbers:
+                batch.add_reference(generate_uuid5(number), self.name, "next", self.next_uuid(number), self.name)
+
+    def is_whole(self, properties):
+        targets = [link["beacon"].rpartition("/")[2] for link in properties.get("next") or ()]
+        return super().is_whole(properties) and targets == [self.next_uuid(properties["number"])]
+
+
 JOBS = (
     Iteration,
     FilteredIteration,
@@ -237,4 +339,8 @@ JOBS = (
     Copy,
     MirrorWithDelete,
     BackupOfMigration,
+    SwitchToAlias,
+    Refill,
+    TwoShardRefill,
+    LinkedRefill,
 )
