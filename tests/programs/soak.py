@@ -24,7 +24,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 
 import weaviate
-from tests.support.web_servers import QuietHandler, WebServer
+from tests.support.web_servers import QuietHandler, WebServer, running
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
 POOL_SIZE = 3
@@ -57,11 +57,17 @@ class Handler(QuietHandler):
         self.answer_json(200, {"class": name, "version": "1.39.0"})
 
 
+def serve(server):
+    """Serve until the parent has ended. After a hang, the parent exits without any cleanup."""
+    with running(server):
+        multiprocessing.parent_process().join()
+
+
 @contextmanager
 def server_process():
     """Serve from another process, whose threads and sockets don't count as the client's."""
     with WebServer(Handler) as server:
-        process = multiprocessing.get_context("fork").Process(target=server.serve_forever, daemon=True)
+        process = multiprocessing.get_context("fork").Process(target=serve, args=[server], daemon=True)
         process.start()
         try:
             yield server.url
