@@ -65,7 +65,7 @@ def test_an_export_checks_the_shards(service, caplog):
         exported = service.data_object.export(EVENT["class"]).to_dicts()
 
     assert {each["id"]: each["properties"]["at"] for each in exported} == {row["id"]: row["at"] for row in ROWS}
-    assert f"/schema/{EVENT['class']}/shards" in caplog.text
+    assert "GET /schema/{className}/shards 200" in caplog.text
 
 
 def test_jobs_by_a_filter_reach_their_objects(service, event):
