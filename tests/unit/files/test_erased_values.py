@@ -240,3 +240,15 @@ def test_a_second_source_that_counts_from_one_gets_a_note(books, caplog, form, a
     books.load(written([{"id": 1, "title": "Bread", "author": author}], form, books.folder))
 
     assert ("To add the rows instead: uuid='content'" in caplog.text) is is_other_record
+
+
+def test_an_edit_of_one_rows_only_text_is_not_taken_for_another_record(books, caplog):
+    rows = [{"id": number, "title": f"Part {number}"} for number in range(3)]
+    books.load(rows)
+    rows[1]["title"] = "Corrected"
+
+    books.load(rows)
+    assert "other texts" not in caplog.text
+
+    books.load([row | {"title": "February"} for row in rows])
+    assert "other texts" in caplog.text
