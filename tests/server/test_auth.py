@@ -55,6 +55,7 @@ def test_a_wrong_key(url):
 
 
 @pytest.mark.not_for(*IN_PROCESS, reason="a server inside the process has no keys")
+@pytest.mark.same_on_all_versions
 def test_a_header_in_place_of_a_key(url):
     with weaviate.Client(url, additional_headers={"Authorization": "Bearer right-key"}) as client:
         assert client.get_meta()["version"]
@@ -184,6 +185,7 @@ def test_a_token_of_another_issuer(url, issuer):
         assert status_of(url, AuthBearerToken(issuer.access_token(iss="http://127.0.0.1:1"))) == 401
 
 
+@pytest.mark.same_on_all_versions
 def test_credentials_for_a_server_without_a_login(connect):
     with (
         pytest.warns(UserWarning, match="^Auth001"),

@@ -28,6 +28,7 @@ def number_of(client, name, tenant=None):
 
 @pytest.mark.parametrize("workers", [1, 4])
 @pytest.mark.parametrize("dynamic", [False, True])
+@pytest.mark.same_on_all_versions
 def test_objects_are_stored(client, articles, workers, dynamic):
     with client.batch(batch_size=20, dynamic=dynamic, num_workers=workers) as batch:
         uuids = [batch.add_data_object({"number": number}, articles, vector=[number, 1]) for number in range(130)]
@@ -131,6 +132,7 @@ def test_a_full_or_read_only_server_fails_at_once(url_with, caplog, setting, sta
     assert batch.recommended_num_objects == 20
 
 
+@pytest.mark.same_on_all_versions
 def test_errors_of_items_are_tried_again_where_that_is_wanted(client, articles):
     retry = WeaviateErrorRetryConf(2, errors_to_include=["number"])
     with client.batch(callback=lambda _: None, weaviate_error_retries=retry) as batch:
@@ -178,6 +180,7 @@ def test_named_vectors(client, make_class):
     assert stored["vectors"] == {"first": [0.5, 1], "second": [1, 2, 3]}
 
 
+@pytest.mark.same_on_all_versions
 def test_objects_created_by_hand(client, articles):
     batch = client.batch.configure(batch_size=None, dynamic=False)
     batch.add_data_object({"number": 1}, articles)
@@ -298,6 +301,7 @@ def test_waiting_covers_the_vectors_of_an_upsert_and_skips_a_deleted_class(serve
         assert near.do() == {"data": {"Get": {"Upserted": [{"number": 0}]}}}
 
 
+@pytest.mark.same_on_all_versions
 def test_an_import_can_be_run_again(client, articles):
     rows = [{"number": number, "embedding": [number, 1]} for number in range(57)] + [{"number": float("nan")}]
 

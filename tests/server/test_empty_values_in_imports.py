@@ -4,6 +4,8 @@ import pytest
 
 from tests.support.definitions import typed
 
+pytestmark = pytest.mark.same_on_all_versions
+
 MISSING = "missing"
 
 

@@ -148,6 +148,7 @@ def test_a_write_by_words_warns_before_it_changes_other_texts(client, files):
         (joined("And", text("NotEqual", "x.pdf"), text("NotEqual", "y.pdf")), False, "skips .* 'report.pdf'"),
     ],
 )
+@pytest.mark.same_on_all_versions
 def test_like_and_not_equal_warn_before_a_write(client, make_class, where, exact, warning):
     rows = [{"source": each} for each in ("report.pdf", "manual.pdf", "Annual report", "notes.txt")]
     name = fill(client, make_class(SOURCE, NUMBER), rows)
@@ -170,6 +171,7 @@ def test_every_negation_warns_before_it_skips_other_texts(client, files, where):
         client.batch.delete_objects(files, where)
 
 
+@pytest.mark.same_on_all_versions
 def test_a_write_by_a_pattern_with_more_matches_than_are_checked_is_silent(client, make_class):
     name = fill(client, make_class(SOURCE, NUMBER), [{"source": f"report{number}"} for number in range(1100)])
 
@@ -184,6 +186,7 @@ def test_a_negated_pattern_warns_before_it_reaches_a_text_that_fits(client, file
     assert numbers(client, files) == [0, 1, 2, 3]
 
 
+@pytest.mark.same_on_all_versions
 def test_a_write_is_silent_if_no_other_text_decides_a_match(client, files):
     def matches(where, sender=client):
         return sender.batch.delete_objects(files, where, dry_run=True)["results"]["matches"]
@@ -200,6 +203,7 @@ def test_a_write_is_silent_if_no_other_text_decides_a_match(client, files):
 
 @pytest.mark.parametrize("where", [None, below(3)], ids=["all", "matches"])
 @pytest.mark.parametrize("include", [None, ["vector"], ["classification"]], ids=str)
+@pytest.mark.same_on_all_versions
 def test_an_iteration_has_only_the_chosen_properties(client, files, where, include):
     whole = list(client.data_object.iterate(files, where=where, include=include))
 
@@ -210,6 +214,7 @@ def test_an_iteration_has_only_the_chosen_properties(client, files, where, inclu
         next(client.data_object.iterate(files, where=where, include=include, properties=["sorce"]))
 
 
+@pytest.mark.same_on_all_versions
 def test_a_typed_object_with_chosen_properties_is_like_the_result_of_a_query(client, make_class):
     name = make_class(SOURCE, NUMBER, {"name": "meta", "dataType": ["object"], "nestedProperties": [SOURCE, NUMBER]})
     fill(client, name, [{"meta": {"number": 7}}])
@@ -235,6 +240,7 @@ def test_a_typed_object_with_chosen_properties_is_like_the_result_of_a_query(cli
             client.data_object.replace(file)
 
 
+@pytest.mark.same_on_all_versions
 def test_a_text_in_a_nested_object_is_rejected(client, make_class):
     name = make_class({"name": "file", "dataType": ["object"], "nestedProperties": [SOURCE]})
 

@@ -64,6 +64,7 @@ def by_id(objects):
 
 
 @pytest.mark.parametrize("form", ["to_arrow", "to_polars"])
+@pytest.mark.same_on_all_versions
 def test_an_exported_table_can_be_imported(client, make_class, form):
     name, copy = (make_class(*properties(), vectorConfig={"a": NAMED, "b": NAMED}) for _ in range(2))
     full = FULL | {"day": "2024-05-06T07:08:09.123456Z"}  # tables have microseconds in UTC
@@ -142,6 +143,7 @@ def test_unusual_values_are_those_of_iterate_on_every_page(client, back_end, mak
 
 
 @pytest.mark.parametrize("where", [None, EVERYTHING], ids=["all", "filter"])
+@pytest.mark.same_on_all_versions
 def test_a_class_without_objects(client, make_class, where):
     name = make_class({"name": "words", "dataType": ["int"]})
 

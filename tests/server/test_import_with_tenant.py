@@ -7,6 +7,11 @@ import pytest
 from weaviate import Tenant
 from weaviate.warnings import WeaviateWarning
 
+pytestmark = [
+    pytest.mark.same_on_all_versions,
+    pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms"),
+]
+
 # A row of only integers is planned without the definition of its class.
 ROWS = [pytest.param({"title": "Tides"}, id="text"), pytest.param({"pages": 12}, id="integer")]
 

@@ -10,7 +10,10 @@ import weaviate
 from tests.support.definitions import declare
 from tests.support.tools import generated_module
 
-pytestmark = pytest.mark.same_on_all_versions
+pytestmark = [
+    pytest.mark.same_on_all_versions,
+    pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms"),
+]
 
 LAST = "ffffffff-ffff-4fff-8fff-ffffffffffff"
 WAYS_OUT = r"batch\.update_objects, or generate the module with a --required that leaves the property out"

@@ -6,7 +6,10 @@ import pytest
 
 import weaviate
 
-pytestmark = pytest.mark.since("1.31")
+pytestmark = [
+    pytest.mark.since("1.31"),
+    pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms"),
+]
 
 OWN = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
 UUID = "00000000-0000-0000-0000-000000000001"

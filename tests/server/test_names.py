@@ -71,6 +71,8 @@ def test_nested_values_keep_the_case_of_their_names(client, make_class):
         ("_additional { idd }", "id"),
     ],
 )
+@pytest.mark.same_on_all_versions
+@pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")
 def test_a_name_that_does_not_exist_is_an_error_with_a_suggestion(client, question, selected, hint):
     name, topic = question
 
@@ -83,6 +85,8 @@ def test_a_name_that_does_not_exist_is_an_error_with_a_suggestion(client, questi
 
 
 @pytest.mark.parametrize("selected", ["answer { mean }", "points { totalTrue }", "meta { cnt }", "Points { mean }"])
+@pytest.mark.same_on_all_versions
+@pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")
 def test_an_aggregate_that_does_not_exist_is_an_error(client, question, selected):
     answer = client.query.aggregate(question[0]).with_fields(selected).do()
 
@@ -90,6 +94,8 @@ def test_an_aggregate_that_does_not_exist_is_an_error(client, question, selected
 
 
 @pytest.mark.parametrize("text", ["{Get{%s{answer}}}", "{Aggregate{%s{meta{count}}}}"])
+@pytest.mark.same_on_all_versions
+@pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")
 def test_names_of_classes_begin_with_a_capital(client, question, text):
     name = question[0]
 
@@ -99,6 +105,8 @@ def test_names_of_classes_begin_with_a_capital(client, question, text):
 
 
 @pytest.mark.parametrize("selected", ["topic", "topic { title }"])
+@pytest.mark.same_on_all_versions
+@pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")
 def test_a_reference_needs_the_class_of_its_fields(client, question, selected):
     for query in searches(lambda: client.query.get(question[0], [selected])):
         message = query.do()["errors"][0]["message"]
@@ -118,6 +126,7 @@ def test_missing_values_are_no_errors(client, question):
 
 
 @pytest.mark.parametrize("index", ["hnsw", "flat"])
+@pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")
 def test_all_objects_within_a_distance_are_returned(client, make_class, index):
     name = make_class({"name": "number", "dataType": ["int"]}, vectorIndexType=index)
     with client.batch(batch_size=400, dynamic=False) as batch:

@@ -6,6 +6,8 @@ from tests.support.definitions import ONE, TWO
 from tests.support.tools import generated_module
 from weaviate import Tenant
 
+pytestmark = pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")
+
 DISH, COOK = ONE, TWO
 
 
@@ -38,6 +40,7 @@ def beacon_to(cooks):
     return f"weaviate://localhost/{cooks.__collection__}/{COOK}"
 
 
+@pytest.mark.same_on_all_versions
 def test_each_call_reaches_the_class_of_its_property_although_others_have_the_uuids(client, kitchen):
     kitchens = [(*kitchen(tenant), tenant) for tenant in (None, None, "south")]
     reference = client.data_object.reference
@@ -56,6 +59,7 @@ def test_each_call_reaches_the_class_of_its_property_although_others_have_the_uu
 
 
 @pytest.mark.parametrize("tenant", [None, "south"])
+@pytest.mark.same_on_all_versions
 def test_the_tenant_of_a_client_is_used_only_if_the_class_has_tenants(client, kitchen, tenant):
     dishes, cooks = kitchen(tenant)
 
@@ -64,6 +68,7 @@ def test_the_tenant_of_a_client_is_used_only_if_the_class_has_tenants(client, ki
     assert beacons(client, dishes, tenant=tenant) == [beacon_to(cooks)]
 
 
+@pytest.mark.same_on_all_versions
 def test_a_copy_that_the_call_names_gets_references_to_its_own_target_class(client, kitchen):
     dishes, _ = kitchen()
     old_dishes, old_cooks = kitchen()
@@ -109,6 +114,7 @@ def test_a_reference_that_was_added_without_the_class_of_its_target_is_deleted(c
     assert beacons(client, dishes, name) == []
 
 
+@pytest.mark.same_on_all_versions
 def test_a_property_with_several_target_classes_asks_for_the_class_of_the_target(client, kitchen):
     dishes, cooks = kitchen()
 

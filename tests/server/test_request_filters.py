@@ -9,7 +9,11 @@ from pydantic import TypeAdapter, ValidationError
 from tests.support.definitions import prop, uid
 from tests.support.tools import generated_module
 
-pytestmark = [pytest.mark.exhaustive, pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")]
+pytestmark = [
+    pytest.mark.exhaustive,
+    pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning"),
+    pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms"),
+]
 
 DATE = "2024-05-17T00:00:00Z"
 STORED = {"text": "sea", "int": 3, "number": 1.5, "boolean": True, "date": DATE, "uuid": uid(1)}

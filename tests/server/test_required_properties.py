@@ -11,7 +11,10 @@ from tests.support.definitions import declare
 from tests.support.tools import generated_module
 from weaviate.exceptions import ResultValueError
 
-pytestmark = pytest.mark.same_on_all_versions
+pytestmark = [
+    pytest.mark.same_on_all_versions,
+    pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms"),
+]
 
 FIRST, SECOND = "00000000-0000-4000-8000-000000000001", "00000000-0000-4000-8000-000000000002"
 LACKS_TITLE = r"Parcel\.title is required, but the object has no value for it"

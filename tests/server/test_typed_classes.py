@@ -68,6 +68,7 @@ def test_a_server_gives_the_classes_of_the_file_with_its_default_settings(client
 
 
 @pytest.mark.not_for(*IN_PROCESS, reason="the command runs in another process")
+@pytest.mark.same_on_all_versions
 def test_the_url_of_a_server_is_enough(client, weaviate_url, tmp_path, capsys):
     out = tmp_path / "everything.py"
 
@@ -79,6 +80,7 @@ def test_the_url_of_a_server_is_enough(client, weaviate_url, tmp_path, capsys):
     assert capsys.readouterr().out == "Category.colour is not in the module\n"
 
 
+@pytest.mark.same_on_all_versions
 def test_verify_names_the_drift(client, library):
     assert library.verify(client) == []
 
@@ -254,6 +256,7 @@ def test_a_filter_is_negated(client, library):
     assert sorted(row.rank for row in query.do()) == [0, 2]
 
 
+@pytest.mark.same_on_all_versions
 def test_filters_add_up_and_an_empty_list_matches_nothing(client, library):
     category = library.Category
     for rank, name in enumerate(["sea", "sea", "sky"]):
@@ -277,6 +280,7 @@ def test_filters_add_up_and_an_empty_list_matches_nothing(client, library):
     assert len(ranks(None)) == 3
 
 
+@pytest.mark.same_on_all_versions
 def test_an_update_stores_what_was_assigned_and_what_was_changed_in_place(client, library):
     Article, Author, Details = library.Article, library.Author, library.ArticleDetails
     ada, bob = Author(name="Ada"), Author(name="Bob")
@@ -345,6 +349,7 @@ def test_searches_figures_and_tenants(client, library):
 
 
 @pytest.mark.not_for("file", "reopened", reason="the example takes a URL or :memory:")
+@pytest.mark.same_on_all_versions
 def test_the_example_runs(address, capsys):
     from examples.typed_library.__main__ import main
 
@@ -356,6 +361,7 @@ def test_the_example_runs(address, capsys):
         client.schema.delete_class("Author")
 
 
+@pytest.mark.same_on_all_versions
 def test_a_client_has_a_tenant_and_objects_remember_theirs(client, library):
     Journal = library.Journal
     client.schema.add_class_tenants(Journal, ["anna", "ben", "carl"])
@@ -416,6 +422,7 @@ def test_lists_have_filters_and_metrics_and_groups_have_typed_values(client, lib
         assert repr(group[by]) == repr(value)
 
 
+@pytest.mark.same_on_all_versions
 def test_a_result_class_with_references(client, library):
     @dataclasses.dataclass
     class Subject:

@@ -127,6 +127,7 @@ def test_each_row_that_fails_is_named(client, name):
     assert stored(client, name, properties=["number"]) == {A: {"number": 1}, B: {}}
 
 
+@pytest.mark.same_on_all_versions
 def test_a_dry_run_counts_what_an_upsert_then_does(client, name):
     rows, before = [{"id": B, "number": 20}, {"id": C, "number": 30, "status": None}], stored(client, name)
 
@@ -160,6 +161,7 @@ def test_other_tenants_stay(client, make_class):
     assert [stored(client, name, tenant=tenant)[A]["status"] for tenant in ("anna", "ben")] == ["archived", "live"]
 
 
+@pytest.mark.same_on_all_versions
 def test_a_dataframe_of_an_export_finds_its_objects_and_keeps_nested_ints(client, make_class):
     nested = [{"name": "page", "dataType": ["int"]}, {"name": "source", "dataType": ["text"]}]
     name = make_class({"name": "meta", "dataType": ["object"], "nestedProperties": nested})

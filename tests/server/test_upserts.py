@@ -50,6 +50,7 @@ def test_an_object_that_was_read_keeps_its_vector_and_comes_back_after_a_delete(
     assert read(client, product).name == "saw"
 
 
+@pytest.mark.same_on_all_versions
 def test_an_object_needs_a_uuid_because_each_call_would_add_another_copy(client, product):
     with pytest.raises(ValueError, match=r"is not known: .* create it with uuid="):
         client.data_object.replace(product(name="hammer"), upsert=True)
