@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.unknown_keys import unknown_keys
@@ -18,7 +19,12 @@ def ignored_keys(schema: Mapping[str, Any]) -> Iterator[str]:
 
     `schema` is one that `read_schema` has accepted. Other unknown keys pass, because a newer server may know them.
     """
-    keys = setting_keys(read_json(newest_snapshot("openapi"))["components"]["schemas"])
+    keys = _known_keys()
     for definition in [schema] if "class" in schema else schema["classes"]:
         for each in unknown_keys(definition, "Class", f"class {definition['class']}", keys, only_mistaken=True):
             yield f"warning: unknown key {each}"
+
+
+@cache
+def _known_keys() -> dict[str, dict[str, str]]:
+    return setting_keys(read_json(newest_snapshot("openapi"))["components"]["schemas"])
