@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 from weaviate_codegen.cli import main as codegen
+from weaviate_codegen.rest import generate as rest_generator
 
 import weaviate
 from tests.docs import cheat_sheet, projects
@@ -225,9 +226,26 @@ def test_its_generated_classes_are_up_to_date_if_the_schema_is_the_same(release,
     release.check("generated", out_of_date(sources, capsys))
 
 
+@pytest.fixture(scope="module")
+def generate_once():
+    """The generator of REST packages, with a cache. It takes seconds, and releases have the same document."""
+    generate, packages = rest_generator.generate, {}
+
+    def generate_once(*documents):
+        key = json.dumps(documents)
+        if key not in packages:
+            packages[key] = generate(*documents)
+        return dict(packages[key])
+
+    return generate_once
+
+
 @pytest.mark.tools
 @each_distinct_package
-def test_its_generated_packages_are_up_to_date_if_the_server_is_the_same(release, unpack, capsys):
+def test_its_generated_packages_are_up_to_date_if_the_server_is_the_same(
+    release, unpack, generate_once, monkeypatch, capsys
+):
+    monkeypatch.setattr(rest_generator, "generate", generate_once)
     unpack("packages.tar.xz")
     (document,) = Path().glob("graphql-*.json")
     sources = {"my_rest": ["rest", "--spec", "openapi.json"], "my_graphql": ["graphql", "--introspection", document]}

@@ -62,6 +62,10 @@ def operation(identifier="things.get", *, parameters=(), schema=None, **others):
 def install(files, folder, name):
     """Write a generated package below `folder` and import it under `name`."""
     replace_folder(folder / name, files)
+    return import_from(folder, name)
+
+
+def import_from(folder, name):
     if str(folder) not in sys.path:
         sys.path.append(str(folder))
     importlib.invalidate_caches()
@@ -107,7 +111,12 @@ class Package:
 
 def packages_by_version(folder):
     """Return the package of each snapshot. The newest is the committed one, and the others are written to a folder."""
-    older = {each: Package.of(snapshot(each), folder, f"rest_{each.replace('.', '_')}") for each in VERSIONS[:-1]}
+    older = {}
+    for version in VERSIONS[:-1]:
+        name, document = f"rest_{version.replace('.', '_')}", snapshot(version)
+        if not folder.joinpath(name).exists():
+            replace_folder(folder / name, generate(document))
+        older[version] = Package(import_from(folder, name), document)
     return older | {SHIPPED: Package(weaviate_rest, rest_document(SNAPSHOTS))}
 
 
