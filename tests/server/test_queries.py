@@ -88,55 +88,55 @@ def test_every_string_is_stored_and_found_unchanged(client):
         assert client.data_object.get_by_id(IDS[index], class_name=CLASS)["properties"]["text"] == text
 
 
-@pytest.mark.parametrize(
-    ("where", "expected"),
-    [
-        ({"path": ["number"], "operator": "GreaterThan", "valueInt": 9}, [10, 11, 12]),
-        ({"path": ["share"], "operator": "LessThanEqual", "valueNumber": 0.25}, [0, 1]),
-        ({"path": ["share"], "operator": "Equal", "valueNumber": 1}, [4]),
-        ({"path": ["number"], "operator": "ContainsAny", "valueInt": [3, 5]}, [3, 5]),
-        ({"path": ["text"], "operator": "ContainsAny", "valueTextArray": [NASTY[2], NASTY[3]]}, [2, 3]),
-        ({"path": ["even"], "operator": "Equal", "valueBoolean": False}, [1, 3, 5, 7, 9, 11]),
-        (
-            {
-                "path": ["made"],
-                "operator": "GreaterThan",
-                "valueDate": datetime.datetime(2024, 1, 11, tzinfo=datetime.UTC),
-            },
-            [11, 12],
-        ),
-        ({"path": ["key"], "operator": "Equal", "valueText": uuid.UUID(int=4)}, [4]),
-        (
-            {
-                "path": ["place"],
-                "operator": "WithinGeoRange",
-                "valueGeoRange": {"geoCoordinates": {"latitude": 1, "longitude": 0}, "distance": {"max": 112_000}},
-            },
-            [0, 1, 2],
-        ),
-        (
-            {
-                "operator": "And",
-                "operands": [
-                    {"path": ["number"], "operator": "LessThan", "valueInt": 4},
-                    {
-                        "operator": "Or",
-                        "operands": [
-                            {"path": ["even"], "operator": "Equal", "valueBoolean": True},
-                            {"path": ["number"], "operator": "Equal", "valueInt": 3},
-                        ],
-                    },
-                ],
-            },
-            [0, 2, 3],
-        ),
-        ({"path": ["body"], "operator": "Like", "valueText": "word1?"}, [10, 11, 12]),
-        ({"path": ["next", CLASS, "number"], "operator": "Equal", "valueInt": 1}, [0]),
-        ({"path": ["id"], "operator": "Equal", "valueText": uuid.UUID(IDS[6])}, [6]),
-    ],
-)
-def test_filters(client, where, expected):
-    assert sorted(numbers(client.query.get(CLASS, ["number"]).with_where(where))) == expected
+FILTERS = [
+    ({"path": ["number"], "operator": "GreaterThan", "valueInt": 9}, [10, 11, 12]),
+    ({"path": ["share"], "operator": "LessThanEqual", "valueNumber": 0.25}, [0, 1]),
+    ({"path": ["share"], "operator": "Equal", "valueNumber": 1}, [4]),
+    ({"path": ["number"], "operator": "ContainsAny", "valueInt": [3, 5]}, [3, 5]),
+    ({"path": ["text"], "operator": "ContainsAny", "valueTextArray": [NASTY[2], NASTY[3]]}, [2, 3]),
+    ({"path": ["even"], "operator": "Equal", "valueBoolean": False}, [1, 3, 5, 7, 9, 11]),
+    (
+        {
+            "path": ["made"],
+            "operator": "GreaterThan",
+            "valueDate": datetime.datetime(2024, 1, 11, tzinfo=datetime.UTC),
+        },
+        [11, 12],
+    ),
+    ({"path": ["key"], "operator": "Equal", "valueText": uuid.UUID(int=4)}, [4]),
+    (
+        {
+            "path": ["place"],
+            "operator": "WithinGeoRange",
+            "valueGeoRange": {"geoCoordinates": {"latitude": 1, "longitude": 0}, "distance": {"max": 112_000}},
+        },
+        [0, 1, 2],
+    ),
+    (
+        {
+            "operator": "And",
+            "operands": [
+                {"path": ["number"], "operator": "LessThan", "valueInt": 4},
+                {
+                    "operator": "Or",
+                    "operands": [
+                        {"path": ["even"], "operator": "Equal", "valueBoolean": True},
+                        {"path": ["number"], "operator": "Equal", "valueInt": 3},
+                    ],
+                },
+            ],
+        },
+        [0, 2, 3],
+    ),
+    ({"path": ["body"], "operator": "Like", "valueText": "word1?"}, [10, 11, 12]),
+    ({"path": ["next", CLASS, "number"], "operator": "Equal", "valueInt": 1}, [0]),
+    ({"path": ["id"], "operator": "Equal", "valueText": uuid.UUID(IDS[6])}, [6]),
+]
+
+
+def test_filters(client):
+    for where, expected in FILTERS:
+        assert sorted(numbers(client.query.get(CLASS, ["number"]).with_where(where))) == expected, where
 
 
 @pytest.mark.since("1.33")
@@ -186,22 +186,22 @@ def test_additional_properties_and_references(client):
     assert int(row["_additional"]["creationTimeUnix"]) > 0
 
 
-@pytest.mark.parametrize("selected", ["distance", "certainty", ["certainty", "distance"]])
-def test_metadata_is_none_if_no_field_has_a_value(client, selected):
-    query = client.query.get(CLASS, ["number"]).with_additional(selected).with_limit(2)
-    queries = [query, query.copy().with_bm25("common"), query.copy().with_hybrid("common", 0.5, [1.0, 0.7, 0.0])]
+def test_metadata_is_none_if_no_field_has_a_value(client):
+    for selected in "distance", "certainty", ["certainty", "distance"]:
+        query = client.query.get(CLASS, ["number"]).with_additional(selected).with_limit(2)
+        queries = [query, query.copy().with_bm25("common"), query.copy().with_hybrid("common", 0.5, [1.0, 0.7, 0.0])]
 
-    for answer in [each.do() for each in queries]:
-        assert [row["_additional"] for row in answer["data"]["Get"][CLASS]] == [None, None]
+        for answer in [each.do() for each in queries]:
+            assert [row["_additional"] for row in answer["data"]["Get"][CLASS]] == [None, None], selected
 
 
-@pytest.mark.parametrize("selected", ["distance", "certainty", "score", "explainScore distance"])
-def test_what_a_reference_leads_to_has_no_metadata_of_the_search(client, selected):
-    query = client.query.get(CLASS, [f"next {{ ... on {CLASS} {{ number _additional {{ {selected} }} }} }}"])
+def test_what_a_reference_leads_to_has_no_metadata_of_the_search(client):
+    for selected in "distance", "certainty", "score", "explainScore distance":
+        query = client.query.get(CLASS, [f"next {{ ... on {CLASS} {{ number _additional {{ {selected} }} }} }}"])
 
-    answer = query.with_near_object({"id": IDS[0]}).with_limit(1).do()
+        answer = query.with_near_object({"id": IDS[0]}).with_limit(1).do()
 
-    assert answer["data"]["Get"][CLASS] == [{"next": [{"number": 1, "_additional": None}]}]
+        assert answer["data"]["Get"][CLASS] == [{"next": [{"number": 1, "_additional": None}]}], selected
 
 
 @pytest.mark.since("1.37")
