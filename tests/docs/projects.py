@@ -10,16 +10,20 @@ import re
 import shlex
 import subprocess
 import sys
+from contextlib import ExitStack
 from pathlib import Path
 from typing import NamedTuple
 
 from tests.support.pages import blocks
 from tests.support.paths import ROOT
+from tests.support.shared_work import locked
 
 TUTORIAL = ROOT / "docs" / "tutorial.md"
 RECIPES = ROOT / "docs" / "recipes"
 ADDRESS = "http://localhost:8080"
 FILE_NAME = re.compile(r"# (\S+\.\w+)(, continued)?")
+MYPY_CACHE = ROOT / ".mypy_cache" / "projects"
+"""Shared by the projects in this environment, so that mypy reads the client and its libraries only once."""
 
 
 class File(NamedTuple):
@@ -63,9 +67,14 @@ def run(command, folder, url=ADDRESS, **variables):
     environ = inherited | {"PATH": path, "COLUMNS": "80", "NO_COLOR": "1", **variables}
     line = command.line.replace(ADDRESS, url).replace("EXAMPLES", shlex.quote(str(ROOT / "examples")))
 
-    done = subprocess.run(
-        line, shell=True, cwd=folder, env=environ, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
-    )
+    with ExitStack() as stack:
+        if line.startswith("mypy --strict") and "PATH" not in variables:
+            MYPY_CACHE.mkdir(parents=True, exist_ok=True)
+            stack.enter_context(locked(MYPY_CACHE / "tests.lock"))  # the modules of projects have equal names
+            environ["MYPY_CACHE_DIR"] = str(MYPY_CACHE)
+        done = subprocess.run(
+            line, shell=True, cwd=folder, env=environ, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+        )
 
     assert without_times(done.stdout.splitlines()) == without_times(command.output), f"$ {line}\n{done.stdout}"
     assert bool(done.returncode) == any(": error: " in shown for shown in command.output), line

@@ -37,11 +37,7 @@ def test_basedpyright_reports_every_mistake():
     assert found == marked()
 
 
-@pytest.mark.parametrize("stub", sorted(ROOT.glob("tests/releases/*/library.pyi")), ids=lambda path: path.parent.name)
-@pytest.mark.tools
-def test_every_name_that_a_released_stub_uses_resolves(stub, tmp_path):
-    """Stubs ignore their own errors, so a name that has moved would become `Any` in silence."""
-    pytest.importorskip("mypy")
+def program_with_the_names_of(stub):
     text = stub.read_text()
     imports = re.findall(r"(?m)^(?:from|import) .*", text)
     names = {line.split()[-1] for line in imports if " weaviate" in line}
@@ -49,9 +45,21 @@ def test_every_name_that_a_released_stub_uses_resolves(stub, tmp_path):
     names |= set(re.findall(rf"\b(?:{modules})\.[A-Z]\w*", text))
     names.discard("_COMPUTED_")  # A default value, which is declared as `Any`.
     imports.append("import weaviate")  # A stub may name `weaviate.Client` in a docstring only.
-    tmp_path.joinpath("names.py").write_text("\n".join([*imports, *(f"reveal_type({name})" for name in sorted(names))]))
+    assert len(names) > 100, stub
+    return "\n".join([*imports, *(f"reveal_type({name})" for name in sorted(names))])
 
-    messages = checkers.mypy(tmp_path, "names.py")
 
-    assert len(names) > 100
-    assert [item.text for item in messages if item.is_error or item.text.endswith('is "Any"')] == []
+@pytest.mark.tools
+def test_every_name_that_a_released_stub_uses_resolves(tmp_path):
+    """Stubs ignore their own errors, so a name that has moved would become `Any` in silence."""
+    pytest.importorskip("mypy")
+    stubs = {
+        f"names_{stub.parent.name.replace('.', '_')}.py": stub for stub in ROOT.glob("tests/releases/*/library.pyi")
+    }
+    for file, stub in stubs.items():
+        tmp_path.joinpath(file).write_text(program_with_the_names_of(stub))
+
+    messages = checkers.mypy(tmp_path, *stubs)
+
+    assert [item for item in messages if item.is_error or item.text.endswith('is "Any"')] == []
+    assert {item.file for item in messages} == stubs.keys()

@@ -1,9 +1,10 @@
 """Type checkers still understand the modules and stubs that the releases generated.
 
-The start of a checker is slow, so each test checks all of its releases in one run.
+The start of a checker is slow, so each one runs once, for the programs of all tests.
 """
 
 import shutil
+from functools import cache
 
 import pytest
 
@@ -23,25 +24,68 @@ def library_in(folder):
     return sorted(folder.glob("library.py*"))
 
 
-@pytest.fixture
-def add_program(tmp_path):
-    """Return a function that saves a program with the `library` of a release's folder, and returns the file's name."""
-
-    def add_program(text, folder, name="checked"):
-        origin = "_".join(folder.relative_to(HERE).parts).replace(".", "_")
-        for file in library_in(folder):
-            shutil.copy(file, tmp_path / f"library_{origin}{file.suffix}")
-        program = tmp_path / f"{name}_{origin}.py"
-        program.write_text(text.replace("from library ", f"from library_{origin} "))
-        return program.name
-
-    return add_program
+def save_program(target, text, folder, name="checked"):
+    """Save a program with the `library` of a release's folder, and return the file's name."""
+    origin = "_".join(folder.relative_to(HERE).parts).replace(".", "_")
+    for file in library_in(folder):
+        shutil.copy(file, target / f"library_{origin}{file.suffix}")
+    program = target / f"{name}_{origin}.py"
+    program.write_text(text.replace("from library ", f"from library_{origin} "))
+    return program.name
 
 
-def errors_of(checker, folder, files):
-    """Run a checker, and return its errors by file and line."""
-    pytest.importorskip(checker)
-    messages = getattr(checkers, checker)(folder, *files)
+def of_each_release(target):
+    for folder in distinct([release.folder for release in RELEASES], library_in):
+        yield save_program(target, TYPED_PROGRAM, folder, "typed")
+        has_query_types = any("ArticleGet" in stub.read_text("utf-8") for stub in folder.glob("library.pyi"))
+        if has_query_types:
+            yield save_program(target, STUB_PROGRAM, folder, "stub")
+
+
+def with_checks(target):
+    for folder in "0.6.0/pages", "0.6.0/pages/strict", "0.8.0/pages/strict", "0.9.0/pages/strict":
+        yield save_program(target, CHECKED_PROGRAM, HERE / folder)
+
+
+def with_pages(target):
+    yield save_program(target, CHECKED_PROGRAM.replace("published_at", "published"), HERE / "0.7.0")
+    yield save_program(target, CHECKED_PROGRAM, HERE / "0.7.0/pages/strict")
+
+
+def without_a_stub(target):
+    for folder in distinct(sorted(HERE.glob("*/pages/one_file")), library_in):
+        yield save_program(target, CHECKED_PROGRAM, folder)
+
+
+CHECKERS = {
+    of_each_release: ["mypy"],
+    with_checks: ["mypy", "basedpyright"],
+    with_pages: ["mypy", "basedpyright", "ty", "pyrefly"],
+    without_a_stub: ["mypy", "basedpyright", "ty", "pyrefly"],
+}
+"""The groups of programs, each with its checkers."""
+
+
+@pytest.fixture(scope="module")
+def check(tmp_path_factory):
+    """Return a function that gives the files of a group, and all messages that are not about another group."""
+
+    @cache
+    def run(checker):
+        pytest.importorskip(checker)
+        folder = tmp_path_factory.mktemp(checker)
+        groups = {file: group for group in CHECKERS if checker in CHECKERS[group] for file in group(folder)}
+        return groups, getattr(checkers, checker)(folder, *groups)
+
+    def check(checker, group):
+        groups, messages = run(checker)
+        files = [file for file in groups if groups[file] is group]
+        return files, [message for message in messages if message.file in files or message.file not in groups]
+
+    return check
+
+
+def errors_in(messages):
     return {(message.file, message.line): message.text for message in messages if message.is_error}
 
 
@@ -49,46 +93,35 @@ def places(files, lines):
     return {(file, line) for file in files for line in lines}
 
 
-def test_mypy_accepts_the_generated_classes_of_each_release(add_program, tmp_path):
-    files = []
-    for folder in distinct([release.folder for release in RELEASES], library_in):
-        files.append(add_program(TYPED_PROGRAM, folder, "typed"))
-        has_query_types = any("ArticleGet" in stub.read_text("utf-8") for stub in folder.glob("library.pyi"))
-        if has_query_types:
-            files.append(add_program(STUB_PROGRAM, folder, "stub"))
+def test_mypy_accepts_the_generated_classes_of_each_release(check):
+    _, messages = check("mypy", of_each_release)
 
-    assert checkers.mypy(tmp_path, *files) == []
+    assert messages == []
 
 
-@pytest.mark.parametrize("checker", ["mypy", "basedpyright"])
-def test_stubs_that_keep_their_checks_accept_right_calls_and_report_mistakes(checker, add_program, tmp_path):
-    folders = ["0.6.0/pages", "0.6.0/pages/strict", "0.8.0/pages/strict", "0.9.0/pages/strict"]
-    files = [add_program(CHECKED_PROGRAM, HERE / folder) for folder in folders]
+@pytest.mark.parametrize("checker", CHECKERS[with_checks])
+def test_stubs_that_keep_their_checks_accept_right_calls_and_report_mistakes(checker, check):
+    files, messages = check(checker, with_checks)
 
-    errors = errors_of(checker, tmp_path, files)
-
+    errors = errors_in(messages)
     assert errors.keys() == places(files, MISTAKES), errors
 
 
-@pytest.mark.parametrize("checker", ["mypy", "basedpyright", "ty", "pyrefly"])
-def test_stubs_with_pages_accept_right_calls_and_know_typed_results(checker, add_program, tmp_path):
-    files = [
-        add_program(CHECKED_PROGRAM.replace("published_at", "published"), HERE / "0.7.0"),
-        add_program(CHECKED_PROGRAM, HERE / "0.7.0/pages/strict"),
-    ]
+@pytest.mark.parametrize("checker", CHECKERS[with_pages])
+def test_stubs_with_pages_accept_right_calls_and_know_typed_results(checker, check):
     of_results = [number for number, line in MISTAKES.items() if "hit.titel" in line]
 
-    errors = errors_of(checker, tmp_path, files)
+    files, messages = check(checker, with_pages)
 
+    errors = errors_in(messages)
     assert places(files, of_results) <= errors.keys() <= places(files, MISTAKES), errors
 
 
-@pytest.mark.parametrize("checker", ["mypy", "basedpyright", "ty", "pyrefly"])
-def test_a_module_without_a_stub_accepts_right_calls_and_reports_mistakes_in_typed_ones(checker, add_program, tmp_path):
-    folders = distinct(sorted(HERE.glob("*/pages/one_file")), library_in)
-    files = [add_program(CHECKED_PROGRAM, folder) for folder in folders]
+@pytest.mark.parametrize("checker", CHECKERS[without_a_stub])
+def test_a_module_without_a_stub_accepts_right_calls_and_reports_mistakes_in_typed_ones(checker, check):
     by_name = {number for number, line in MISTAKES.items() if '"Arti' in line}  # only a stub checks these
 
-    errors = errors_of(checker, tmp_path, files)
+    files, messages = check(checker, without_a_stub)
 
+    errors = errors_in(messages)
     assert errors.keys() == places(files, MISTAKES.keys() - by_name), errors
