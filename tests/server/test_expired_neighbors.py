@@ -10,9 +10,11 @@ import weaviate
 from tests.search import modules
 from tests.search.program_parts import built, remove, wait_for_vectors, without_definitions, write
 from tests.support.definitions import prop
+from tests.support.expiring_classes import NO_CLEAN_UP
 from tests.support.servers import NEWEST, since
 
-NO_CLEAN_UP = {"OBJECTS_TTL_DELETE_SCHEDULE": "0 0 1 1 *"}
+pytestmark = pytest.mark.usefixtures("emptied_servers")
+
 APIS = pytest.mark.parametrize("api", ["auto", "graphql"])
 
 

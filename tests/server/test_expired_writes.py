@@ -26,7 +26,7 @@ from weaviate.exceptions import ObjectAlreadyExistsException
 from weaviate.local import LocalTransport
 from weaviate.rbac import Permissions
 
-pytestmark = pytest.mark.filterwarnings("error")
+pytestmark = [pytest.mark.filterwarnings("error"), pytest.mark.usefixtures("emptied_servers")]
 
 ROOT = weaviate.AuthApiKey("root-key")
 STARTS = pytest.mark.parametrize("start", ["until", "_creationTimeUnix", "_lastUpdateTimeUnix"])
@@ -52,7 +52,7 @@ class Network(httpx2.HTTPTransport):
 
 
 def url_of(server, version):
-    return server(version, env=SETTINGS | NO_CLEAN_UP).url
+    return server(version, env=SETTINGS).url
 
 
 @pytest.fixture(params=since("1.35"))

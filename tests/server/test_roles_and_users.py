@@ -20,6 +20,8 @@ from weaviate.exceptions import (
 )
 from weaviate.rbac import CurrentUser, Permissions, Role, RoleMember
 
+pytestmark = pytest.mark.usefixtures("emptied_servers")
+
 ALL = {"create": True, "read": True, "update": True, "delete": True}
 
 

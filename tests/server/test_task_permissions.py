@@ -4,7 +4,7 @@ import os
 import re
 import warnings
 from dataclasses import dataclass
-from functools import cache, partial
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from unittest.mock import patch
@@ -244,15 +244,9 @@ def permission(kind, action, name):
     return Permissions.backups(name) if kind == "backups" else getattr(Permissions, kind)(name, **{action: True})
 
 
-@cache
-def key_of_the_application(url):
-    with weaviate.Client(url, weaviate.AuthApiKey("root-key")) as admin:
-        return admin.users.create("application")
-
-
-def failure(url, title, permissions, tenant):
+def failure(url, key, title, permissions, tenant):
     """Run a task with a new role on a new class. Return its error or warning, or None if it did its work."""
-    name, key = f"N{uuid4().hex}", key_of_the_application(url)
+    name = f"N{uuid4().hex}"
     with weaviate.Client(url, weaviate.AuthApiKey("root-key")) as admin:
         admin.schema.create_class(definition(name, tenant))
         if tenant:
@@ -276,14 +270,17 @@ def test_the_table_has_a_row_for_each_task():
     assert [*table()] == [*TASKS]
 
 
+@pytest.mark.usefixtures("emptied_servers")
 @pytest.mark.parametrize("title", TASKS)
 @pytest.mark.parametrize("version", since("1.38"))
 def test_a_task_needs_exactly_the_permissions_of_its_row(server, version, title):
     url, listed = server(version, SETTINGS_OF_THE_GUIDE).url, table()[title]
     tenants = ["anna"] if "tenant" in title else [None, "anna"]
+    with weaviate.Client(url, weaviate.AuthApiKey("root-key")) as admin:
+        key = admin.users.create("application")
 
     for tenant in tenants:
-        assert failure(url, title, listed, tenant) is None
+        assert failure(url, key, title, listed, tenant) is None
     for left_out in listed:
         fewer = [each for each in listed if each != left_out]
-        assert any(failure(url, title, fewer, tenant) for tenant in tenants), f"it works without {left_out}"
+        assert any(failure(url, key, title, fewer, tenant) for tenant in tenants), f"it works without {left_out}"

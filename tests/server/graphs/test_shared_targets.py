@@ -9,7 +9,8 @@ from tests.server.graphs import help_desk
 from tests.server.graphs.help_desk import AUTHOR_AND_ASSIGNEE, TEAM, TICKETS, link, person, tickets
 from tests.support import local_mode
 from tests.support.definitions import rows, rows_in, uid
-from tests.support.servers import NEWEST, with_roles
+from tests.support.servers import NEWEST
+from tests.support.shared_servers import WITH_USERS
 from weaviate._core.arguments import release_numbers
 from weaviate._core.server_faults import CLASSES_IN_HITS, SHARED_TARGET
 from weaviate.rbac import Permissions
@@ -125,12 +126,13 @@ def test_a_hit_gets_its_targets_of_all_selected_classes(desk, by_graphql):
 
 
 def test_a_key_needs_no_more_permissions_than_for_the_plain_query(server):
-    url = server(NEWEST, env=with_roles({"root": "root-key", "reader": "reader-key"})).url
+    url = server(NEWEST, env=WITH_USERS).url
     with weaviate.Client(url, weaviate.AuthApiKey("root-key")) as root, filled(root):
         root.roles.create("reader", [Permissions.data("Desk*", read=True)])
+        key = root.users.create("reader")
         root.users.assign_roles("reader", "reader")
 
-        with weaviate.Client(url, weaviate.AuthApiKey("reader-key")) as reader:
+        with weaviate.Client(url, weaviate.AuthApiKey(key)) as reader:
             query = reader.query.get("DeskTicket", [person("tester", person("boss", TEAM))])
             bosses = [row["tester"][0]["boss"] for row in rows(query)]
 

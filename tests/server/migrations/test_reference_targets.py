@@ -4,7 +4,8 @@ import pytest
 
 import weaviate
 from tests.support.definitions import ONE, TWO, prop, stored
-from tests.support.servers import since, with_roles
+from tests.support.servers import since
+from tests.support.shared_servers import WITH_USERS
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import MigrationError
 from weaviate.rbac import Permissions
@@ -98,7 +99,7 @@ def test_a_class_that_indexes_null_states_stays_until_a_deleted_tenant_is_added(
 
 @pytest.mark.parametrize("version", since("1.30", usually=["1.30", "1.39"]))
 def test_tenants_that_a_role_hides_do_not_count_as_deleted(server, version):
-    url = server(version, with_roles({"root": "root-key", "deploy": "deploy-key"})).url
+    url = server(version, WITH_USERS).url
     everything = {"create": True, "read": True, "update": True, "delete": True}
     permissions = [
         Permissions.classes("*", **everything),
@@ -108,9 +109,10 @@ def test_tenants_that_a_role_hides_do_not_count_as_deleted(server, version):
     with weaviate.Client(url, weaviate.AuthApiKey("root-key")) as admin:
         library = Library(admin, "")
         admin.roles.create("deploy", permissions)
+        key = admin.users.create("deploy")
         admin.users.assign_roles("deploy", "deploy")
 
-    with weaviate.Client(url, weaviate.AuthApiKey("deploy-key")) as library.client:
+    with weaviate.Client(url, weaviate.AuthApiKey(key)) as library.client:
         assert library.client.schema.get_class_tenants("Author") == []
         library.refill(NULL_STATES)
 
