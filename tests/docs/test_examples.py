@@ -81,6 +81,8 @@ def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, 
         printed = capsys.readouterr().out.splitlines()
         shown = list(shown_output(code))
         assert printed == shown or not shown, f"{page}:{line}"
+    if isinstance(client := namespace.get("client"), weaviate.Client):
+        client.close()  # in a reference cycle, Python may finalize a socket before its transport, and warn
 
 
 def write_program(page, folder):
