@@ -73,7 +73,7 @@ def notes_on_cluster(version, folder, cases):
         notes = Notes(nodes, opened.enter_context(nodes.http()), cases)
         for name, call in {name: case.call for case, name in notes.classes.items()}.items():
             # A vector search compares replicas only if it reads several shards.
-            notes.create_class(name, shards=2 if call.startswith("query.") else 1)
+            notes.create_class(name, shards=2 if call in {"query.get", "query.multi_get", "query.raw"} else 1)
         wait_for_schema(nodes)
         yield notes
 
