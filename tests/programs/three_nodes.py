@@ -1,6 +1,7 @@
 """A cluster of three real servers on loopback, whose nodes can be killed and started again."""
 
 import os
+import socket
 import subprocess
 import tempfile
 import time
@@ -58,6 +59,7 @@ class ThreeNodes:
             for node in NODES:
                 self.start(node)
                 time.sleep(3)
+                self.wait_for_gossip(node)
             self.wait_until_healthy()
         except BaseException:
             self.__exit__()
@@ -96,6 +98,14 @@ class ThreeNodes:
         with (self.folder / f"{node}.log").open("ab") as log:
             env = {name: str(value) for name, value in settings.items()}
             self.processes[node] = subprocess.Popen(command, env=env, stdout=log, stderr=log)
+
+    def wait_for_gossip(self, node):
+        """Wait until other nodes can join this one. On 1.30, a node exits if it tries that too early."""
+        for _ in range(600):
+            self.check_running()
+            with suppress(OSError), socket.create_connection(("127.0.0.1", self.ports[node].gossip), timeout=1):
+                return
+            time.sleep(0.1)
 
     def kill(self, node):
         self.processes[node].kill()
