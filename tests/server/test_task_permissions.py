@@ -32,6 +32,7 @@ class Task:
     name: str
     tenant: str | None
     url: str
+    key: str
 
     def stored(self):
         return sorted(item["properties"]["n"] for item in self.admin.data_object.iterate(self.name, tenant=self.tenant))
@@ -65,7 +66,7 @@ def iterate_and_export(task):
 
 
 def copy_to_a_file(task):
-    with TemporaryDirectory() as folder, patch.dict(os.environ, KEY=key_of_the_application(task.url)):
+    with TemporaryDirectory() as folder, patch.dict(os.environ, KEY=task.key):
         file = str(Path(folder, "copy.db"))
         assert main(["copy", "--from", task.url, "--from-api-key-env", "KEY", "--class", task.name, "--to", file]) == 0
         with weaviate.Client(path=file) as copy:
@@ -257,7 +258,9 @@ def failure(url, key, title, permissions, tenant):
         admin.users.assign_roles("application", name)
         try:
             with weaviate.Client(url, weaviate.AuthApiKey(key)) as client, warnings.catch_warnings(action="error"):
-                TASKS[title](Task(admin, client.with_options(tenant=tenant) if tenant else client, name, tenant, url))
+                TASKS[title](
+                    Task(admin, client.with_options(tenant=tenant) if tenant else client, name, tenant, url, key)
+                )
         except (weaviate.WeaviateBaseError, AssertionError, UserWarning) as error:
             return error
         finally:
