@@ -75,3 +75,10 @@ def test_jobs_by_a_filter_reach_their_objects(service, event):
     found = service.data_object.iterate(event, where=event.team == "Q&A")
 
     assert [(each.team, each.at) for each in found] == [("Q&A", MILLISECONDS + 2)]
+
+
+def test_a_transport_works_after_openai_has_renamed_its_base_class(weaviate_server, monkeypatch):
+    monkeypatch.setattr(httpx2.BaseTransport, "__module__", "openai")
+
+    with weaviate.Client(weaviate_server.url, transport=TRANSPORTS["OpenTelemetry"]()) as client:
+        assert client.is_ready()

@@ -70,11 +70,17 @@ def _hard_limit(deadline: Deadline) -> float | None:
     return deadline.remaining() if deadline.extension is None else None
 
 
+def _comes_from(library: str, transport: object) -> bool:
+    """Return True if a transport inherits from a class of this library, which is then imported already."""
+    # The package openai exports `BaseTransport` too, and sets its `__module__` to "openai".
+    renamed = getattr(sys.modules.get(library), "BaseTransport", None)
+    return any(base is renamed or base.__module__.partition(".")[0] == library for base in type(transport).__mro__)
+
+
 @upgrade_pickles
 class _UserTransport:
     def __init__(self, transport: Any, url: ServerUrl, max_response_bytes: int = 2**30) -> None:
-        # Neither library is imported here: the one that the transport comes from is loaded already.
-        libraries = {base.__module__.partition(".")[0] for base in type(transport).__mro__} & {"httpx", "httpx2"}
+        libraries = [name for name in ("httpx", "httpx2") if _comes_from(name, transport)]
         if not libraries:
             raise TypeError(f"transport must be a transport of httpx2 or httpx, {type_name(transport)} was given")
         self._transport, self._url, self._library = transport, url, libraries.pop()
