@@ -83,7 +83,7 @@ class _UserTransport:
         libraries = [name for name in ("httpx", "httpx2") if _comes_from(name, transport)]
         if not libraries:
             raise TypeError(f"transport must be a transport of httpx2 or httpx, {type_name(transport)} was given")
-        self._transport, self._url, self._library = transport, url, libraries.pop()
+        self._transport, self._url, self._library = transport, url, libraries[0]
         self._max_response_bytes = max_response_bytes
 
     def _encode(self, request: Request, deadline: Deadline) -> Any:
