@@ -79,7 +79,12 @@ def test_check_lists_what_differs_and_a_run_repairs_it(checkout, capsys):
 
 def test_the_rest_package_is_made_from_the_newest_version(checkout, monkeypatch):
     versions = []
-    monkeypatch.setattr(repository, "generate", lambda document: versions.append(document["info"]["version"]) or {})
+
+    def generate(document):
+        versions.append(document["info"]["version"])
+        return {"__init__.py": b'"""An empty package."""\n'}
+
+    monkeypatch.setattr(repository, "generate", generate)
     shutil.copy(SNAPSHOTS / "openapi-1.24.json", checkout / "codegen" / "snapshots" / "openapi-1.4.json")
 
     repository.run(checkout, check=True)
