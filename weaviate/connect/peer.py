@@ -27,7 +27,7 @@ _LOG = logging.getLogger("weaviate")
 
 @dataclass
 class Peer:
-    """What answers a client's requests: a server, or a test's mock. Ask the properties, and not the fields."""
+    """The other end of a connection: a server, or a test's mock. Ask the properties, and not the fields."""
 
     transport: TransportKind = "unknown"
     responder: Literal["server", "local mode", "unknown"] = "unknown"
