@@ -78,6 +78,7 @@ def test_what_the_server_has_in_addition_is_no_difference(client, name):
     assert client.schema.get(name) == before
 
 
+@pytest.mark.same_on_all_versions
 def test_an_old_worker_gets_a_renamed_property_back_empty_and_a_repeated_apply_moves_its_values(client, name):
     old = {"class": name, "properties": typed(title="text")}
     new = {"class": name, "properties": typed(headline="text")}
