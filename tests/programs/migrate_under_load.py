@@ -328,6 +328,14 @@ def class_names(client):
     return [each["class"] for each in client.schema.get()["classes"]]
 
 
+def rebuild_index(client, name):
+    """Follow the advice for a class that has dropped vectors, and return the name of the class that replaces it."""
+    if client.schema.get("Article")["class"] != name:
+        client.alias.update("Article", name)
+    client.schema.apply({"class": "Article", "invertedIndexConfig": {"indexTimestamps": True}})
+    return client.schema.get("Article")["class"]
+
+
 def check_searches(client, output):
     """Return True if searches find all objects of each class, at least after the advice in `output` is followed."""
     results = []
@@ -336,8 +344,7 @@ def check_searches(client, output):
         is_named = f"searches in {name} can miss" in output
         print(f"  a search in {name} misses {len(missed)}{', and the output warns of it' * is_named}", flush=True)
         if missed and is_named:
-            client.schema.apply({"class": name, "invertedIndexConfig": {"indexTimestamps": True}})
-            missed = missed_by_search(client, client.schema.get(name)["class"])
+            missed = missed_by_search(client, rebuild_index(client, name))
             print(f"  after the rebuild, it misses {len(missed)}", flush=True)
         results.append(not missed)
     return all(results)
