@@ -183,6 +183,17 @@ def test_the_count_of_objects_that_can_expire_holds_for_a_day(ttl, seconds, is_c
     assert bool(refill.tally.shortfall()) == is_compared
 
 
+def test_the_count_of_tenants_still_holds_after_that_day(monkeypatch):
+    refill = Refill(deleteOn="until")
+    refill.prove(page(ONE), tenants=["a", "b"])
+    refill.run(refill.tally.note_tenants(["a"]))
+
+    monkeypatch.setattr(time, "time", lambda: NOW + DAY + 1)
+    refill.run(refill.tally.end_refill())
+
+    assert refill.tally.shortfall() == "1 of 2 tenants"
+
+
 @pytest.mark.parametrize(
     ("date", "days", "counted"),
     [
