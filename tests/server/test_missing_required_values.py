@@ -7,6 +7,7 @@ import uuid
 import pytest
 
 import weaviate
+from tests.support import local_mode
 from tests.support.definitions import declare
 from tests.support.tools import generated_module
 
@@ -58,6 +59,17 @@ def test_a_new_required_property_is_reported_until_the_objects_have_it(client, m
 
     assert module.verify(client) == []
     assert client.schema.apply(module).classes == ()
+
+
+@pytest.mark.only(local_mode.VERSION)
+def test_a_typed_class_and_a_list_are_checked_like_their_module(client, module_for):
+    client.schema.create_class(letter())
+    client.data_object.create({"title": "Dear Anna"}, "Letter", LAST)
+    module = module_for(letter(declare("likes", "int")), "Letter.likes")
+
+    plans = [str(client.schema.diff(wanted)) for wanted in (module, module.Letter, [module.Letter])]
+
+    assert ["Letter.likes is required" in plan for plan in plans] == [True, True, True]
 
 
 def test_ensure_warns_only_in_the_call_that_adds_a_required_property(client, module_for):

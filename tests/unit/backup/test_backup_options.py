@@ -20,6 +20,15 @@ def test_a_backup_and_a_restore_are_canceled_in_their_location():
     ]
 
 
+@pytest.mark.parametrize(("call", "status"), [("create", "monday"), ("restore", "monday/restore")])
+def test_a_wait_asks_for_the_status_in_the_same_location(call, status):
+    client, server = client_of(httpx.Response(200, json={"status": "SUCCESS"}))
+
+    getattr(client.backup, call)("monday", "s3", wait_for_completion=True, bucket="archive")
+
+    assert server.lines[1:] == [f"GET /v1/backups/s3/{status}?bucket=archive"]
+
+
 def test_the_path_may_be_a_path_object():
     client, server = client_of(httpx.Response(200, json={}), httpx.Response(204))
 
