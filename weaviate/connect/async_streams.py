@@ -176,8 +176,9 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
 
     async def start_tls(self, ssl_context: SSLContext, server_hostname: str | None = None, *_: Any, **__: Any) -> Any:
         start = asyncio.get_running_loop().start_tls
+        name = server_hostname and server_hostname.removesuffix(".")  # certificates have no final dot
         async with _connecting(self._exchange.connect_timeout()):
-            transport = await start(self._transport, self, ssl_context, server_hostname=server_hostname)
+            transport = await start(self._transport, self, ssl_context, server_hostname=name)
         self._below_tls.append(self._transport)
         self._transport = cast("asyncio.Transport", transport)
         return self

@@ -174,7 +174,8 @@ class _Stream(httpcore2.NetworkStream):
 
     def start_tls(self, ssl_context: SSLContext, server_hostname: str | None = None, *_: Any, **__: Any) -> _Stream:
         is_inside_tls = isinstance(self._exchange.socket, ssl.SSLSocket)  # of a proxy: then httpcore2 encrypts
-        self._stream = self._stream.start_tls(ssl_context, server_hostname, self._exchange.connect_timeout())
+        name = server_hostname and server_hostname.removesuffix(".")  # certificates have no final dot
+        self._stream = self._stream.start_tls(ssl_context, name, self._exchange.connect_timeout())
         self._exchange.socket = self._stream.get_extra_info("socket")
         self._io = self._stream if is_inside_tls else _SocketIo(self._stream.get_extra_info("socket"))
         return self
