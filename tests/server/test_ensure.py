@@ -1,5 +1,6 @@
 """`schema.ensure` adds missing classes and properties, and changes nothing that exists."""
 
+import warnings
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -106,3 +107,19 @@ def test_async_replication_is_a_difference_only_if_the_server_stores_it(client, 
     client.schema.apply(wanted)
     client.schema.ensure(wanted)  # a warning is an error here
     assert client.schema.get(name)["replicationConfig"]["asyncEnabled"] != is_derived
+
+
+def test_a_name_that_a_migration_has_taken_gets_a_warning(client, name):
+    old, new = f"{name}_v1", f"{name}_v2"
+    client.schema.ensure({"class": old, "properties": typed(page="int")})
+    client.schema.apply({"class": old, "properties": typed(page="number")})
+    if client.schema.get(old)["class"] != new:
+        pytest.skip("the server has no aliases, so the class was refilled")
+
+    with pytest.warns(UserWarning, match=f"{new} is not a class of its own: schema.apply made it for {old}"):
+        client.schema.ensure({"class": new, "properties": typed(page="number")})
+    with warnings.catch_warnings(action="error"):
+        client.schema.ensure({"class": old, "properties": typed(page="number")})
+        client.schema.ensure(client.schema.get(old))
+        referring = {"class": f"{name}_notes", "properties": [{"name": "about", "dataType": [new]}]}
+        client.schema.ensure({"classes": [{"class": new, "properties": typed(page="number")}, referring]})

@@ -394,7 +394,7 @@ def test_an_export_for_spreadsheets(command: Command, library: Path, tmp_path: P
     options = ("--class", "Article", "--url", library)
 
     command("export", *options, "--out", tmp_path / "plain.csv")
-    command("export", *options, "--out", tmp_path / "excel.csv", "--spreadsheet")
+    said = command("export", *options, "--out", tmp_path / "excel.csv", "--spreadsheet").err
 
     plain, excel = (
         list(csv.DictReader((tmp_path / name).read_text("utf-8").splitlines())) for name in ("plain.csv", "excel.csv")
@@ -402,6 +402,7 @@ def test_an_export_for_spreadsheets(command: Command, library: Path, tmp_path: P
     assert {row["title"] for row in plain} == set(titles)
     assert {row["title"] for row in excel} == {"'=1+1", "'+31 20 1234567", "'-5 degrees", "'@home", "Café"}
     assert {row["rating"] for row in excel} == {"-5"}
+    assert said.count("title gets an apostrophe, which an import would store") == 4
     assert (tmp_path / "excel.csv").read_bytes().startswith(codecs.BOM_UTF8)
 
 
