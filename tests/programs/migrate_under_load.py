@@ -350,14 +350,6 @@ def check_searches(client, output):
     return all(results)
 
 
-def allow_late_create(client, load):
-    """Allow for a known limit: a node retries a create on a read-only shard, which then lands in the kept class."""
-    newest = max(client.data_object.iterate("Article_v2"), key=lambda item: item["creationTimeUnix"])["id"]
-    if None not in load.states[newest] and not client.data_object.exists(newest, class_name="Article"):
-        print(f"  the acknowledged create of {newest} is only in the kept class", flush=True)
-        load.states[newest].add(None)
-
-
 def migrate_with_queues(client, url, options):
     """Run the migration that `options.seed` draws, print what happened, and return True if all is as promised."""
     run = QueuedRun.draw(options)
@@ -374,8 +366,6 @@ def migrate_with_queues(client, url, options):
     elif status and "Pause the programs that write" in output:  # the writer has paused now
         status, later_output = retype_words(client, url, "int", SWITCHES[run.switch])
         output += later_output
-    if options.three_nodes and {"Article_v2", "Article_v3"} <= set(class_names(client)):
-        allow_late_create(client, load)
     wrong = {kind: uuids for kind, uuids in wrong_objects(client, load, []).items() if uuids}
     is_right = not status and not wrong and check_searches(client, output)
     if not is_right:
