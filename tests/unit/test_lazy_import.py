@@ -198,6 +198,10 @@ def test_type_checkers_see_every_name():
     assert set(dir(weaviate)) == set(seen_by_type_checkers(weaviate))
 
 
+def test_dir_lists_each_name_once():
+    assert dir(weaviate) == sorted(set(dir(weaviate)))
+
+
 def test_the_modules_of_a_package_are_its_attributes():
     assert loaded("import weaviate; weaviate.schema.properties.Property, weaviate.batch.crud_batch.Batch")
 

@@ -25,6 +25,10 @@ _TOKEN_REFUSED = (
     "pass a new token, a refresh_token, or a function that returns the current token."
 )
 _RESULT_REFUSED = "The server rejected the key or token that the function returned. It may have expired."
+_KEY_REFUSED = (
+    "The server rejected the API key. Check that the key is complete, still valid, and meant for this server. If the "
+    "server has no authentication, pass no key."
+)
 
 
 class RenewalUnavailableError(UnauthorizedException, CredentialsUnavailableError):
@@ -86,14 +90,18 @@ class ClientAuth:
         return self.login is not None or not any(name == "authorization" for name, _ in self.headers)
 
 
-def with_advice_on_credentials(refusal: Response, functions: GivenHeaders, *, has_login: bool) -> Response:
+def with_advice_on_credentials(
+    refusal: Response, functions: GivenHeaders, *, has_login: bool, has_key: bool
+) -> Response:
     """Add advice to a response with status 401, unless the default advice fits, which is to pass an API key.
 
     `functions` are the headers whose values come from functions.
     """
     if has_login:
         return replace(refusal, note=_TOKEN_REFUSED)
-    return replace(refusal, note=_RESULT_REFUSED) if "authorization" in dict(functions) else refusal
+    if "authorization" in dict(functions):
+        return replace(refusal, note=_RESULT_REFUSED)
+    return replace(refusal, note=_KEY_REFUSED) if has_key else refusal
 
 
 def cluster_headers(url: ServerUrl) -> tuple[tuple[str, str], ...]:

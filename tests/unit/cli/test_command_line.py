@@ -61,6 +61,16 @@ def test_secrets_come_from_the_environment(
     assert (refused.status, refused.err.endswith(". Give an API key with --api-key-env\n")) == (1, True)
 
 
+def test_a_wrong_key_is_called_rejected(command: Command, url_with_key: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("MY_KEY", "outdated")
+
+    refused = command("schema", "show", "--url", url_with_key, "--api-key-env", "MY_KEY")
+
+    assert (refused.status, "The server rejected the API key" in refused.err) == (1, True)
+    assert "Give an API key" not in refused.err
+    assert "outdated" not in refused.err
+
+
 def test_each_server_of_a_copy_gets_its_own_key(
     command: Command, url_with_key: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

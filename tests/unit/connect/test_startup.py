@@ -80,13 +80,21 @@ def test_any_other_answer_about_a_login_means_anonymous_use(status):
     assert client_over(transport)._connection.server_version == "1.39.0"
 
 
-@pytest.mark.parametrize("credentials", [None, weaviate.AuthApiKey("wrong")])
+@pytest.mark.parametrize(
+    ("options", "advice"),
+    [
+        ({}, "The server needs valid credentials: pass auth_client_secret="),
+        ({"additional_headers": {"Authorization": "Basic wrong"}}, "The server needs valid credentials"),
+        ({"auth_client_secret": weaviate.AuthApiKey("wrong")}, "The server rejected the API key"),
+        ({"additional_headers": {"Authorization": "Bearer wrong"}}, "The server rejected the API key"),
+    ],
+)
 @pytest.mark.parametrize("kind", [UnexpectedStatusCodeException, AuthenticationFailedException])
-def test_a_server_that_rejects_the_credentials(credentials, kind):
+def test_a_server_that_rejects_the_credentials(options, advice, kind):
     transport = ScriptedTransport([answer(200), answer(401, {"code": 401, "message": "no such key"})])
 
-    with pytest.raises(kind, match=rf"Weaviate at {URL}.* 401.*no such key.*pass auth_client_secret=") as caught:
-        client_over(transport, auth_client_secret=credentials)
+    with pytest.raises(kind, match=rf"Weaviate at {URL}.* 401.*no such key'}}. {advice}") as caught:
+        client_over(transport, **options)
 
     assert caught.value.status_code == 401
     assert "wrong" not in str(caught.value)
