@@ -23,7 +23,7 @@ from weaviate.config import Retry
 from weaviate.connect.flow import Pause, intercept
 from weaviate.connect.operations import Operation, unexpected_status
 from weaviate.connect.repeatable import is_repeatable
-from weaviate.connect.retry import SLOW_SECONDS, backoff, is_proxy_timeout, will_pass
+from weaviate.connect.retry import SLOW_SECONDS, backoff, is_overload, is_proxy_timeout, says_overload, will_pass
 from weaviate.connect.startup import META, READY
 from weaviate.connect.transport import Request, Response, is_unreachable, mark_sent_earlier
 from weaviate.exceptions import (
@@ -335,16 +335,18 @@ def seconds_before(number: int, retry: Retry) -> float:
 
 
 def _retry_limit(error: BaseException) -> int:
-    """Return the maximum number of retries for an error of a provider or an unavailable node, or else 0."""
+    """Return the maximum number of retries for an error of a provider, or of a busy or unavailable node, or 0."""
     if isinstance(error, ClassNotLoadedError):
         return LONG_WAITS
     if isinstance(error, ReplicasUnknownError):
         return LONG_WAITS if error.may_pass else 0
     if isinstance(error, WeaviateGraphQLError):
-        return waits_for(str(error))
+        return LONG_WAITS if says_overload(error.errors) else waits_for(str(error))
     response = getattr(error, "response", None)
     if not isinstance(response, Response):
         return 0
+    if response.status_code == 429 and is_overload(response):
+        return LONG_WAITS
     # Below status 500, the text may quote a user's value that looks like a provider's error.
     return waits_for(response.text) if response.status_code >= 500 or lacks_leader(response.text) else 0
 

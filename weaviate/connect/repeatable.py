@@ -43,6 +43,9 @@ STRING_OR_COMMENT = r'(?s:"""(?:[^"\\]+|\\.|"(?!""))*+(?:""")?|"(?:[^"\\\n]+|\\.
 _WORDS = ("ask", "generate", "rerank", "summary", "tokens")
 _CLAUSE = r"\b(?:(?:generate|rerank|summary|tokens)[\s,]*\(|ask[\s,]*:)"
 
+_VECTORIZED = r"\b(?:hybrid|ask|near(?!Vector|Object)[A-Z]\w*)\b"
+"""The searches for which the server may call a vectorizer."""
+
 
 def is_repeatable(operation: Operation[Any]) -> bool:
     """Return True if an operation is idempotent, and so is safe to retry.
@@ -72,8 +75,27 @@ def is_paid(operation: Operation[Any]) -> bool:
         return is_object(body) and bool(body.get("generative") or body.get("rerank"))
     if operation.path != "/graphql":
         return False
-    text = str(body.get("query") if is_object(body) else getattr(body, "query", ""))
+    text = _query_text(body)
     return any(word in text for word in _WORDS) and bool(re.search(_CLAUSE, re.sub(STRING_OR_COMMENT, " ", text)))
+
+
+def may_call_vectorizer(operation: Operation[Any]) -> bool:
+    """Return True if the server may pay a vectorizer for a query. It does that before it checks for overload.
+
+    In GraphQL's text, every hybrid search counts.
+    """
+    body = operation.body
+    if operation.path == "/graphql":
+        return bool(re.search(_VECTORIZED, re.sub(STRING_OR_COMMENT, " ", _query_text(body))))
+    if not is_object(body):
+        return False
+    if hybrid := body.get("hybridSearch") or body.get("hybrid"):
+        return bool(hybrid.get("nearText")) or not (hybrid.get("vectors") or hybrid.get("nearVector"))
+    return any(value and re.match(_VECTORIZED, key) for key, value in body.items())
+
+
+def _query_text(body: Any) -> str:
+    return str(body.get("query") if is_object(body) else getattr(body, "query", ""))
 
 
 def may_have_run(outcome: Outcome) -> bool:

@@ -6,14 +6,16 @@ import random
 import threading
 import time
 from functools import lru_cache
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate.exceptions import WeaviateConnectionError
+from weaviate.config import Retry
+from weaviate.connect.operations import object_or_none
+from weaviate.exceptions import WeaviateConnectionError, message_of
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Container
+    from collections.abc import Callable, Container, Sequence
 
-    from weaviate.config import Retry
     from weaviate.connect.transport import Deadline, Request, Response
 
 Outcome: TypeAlias = "Response | WeaviateConnectionError"
@@ -25,6 +27,12 @@ _LASTING = (b"USAGE_LIMIT_EXCEEDED", b"mode is enabled")
 
 _OVERLOAD = b"429 Too many requests"
 """The error of a server that has too many queries to answer. Its status is 500, or 200 from GraphQL."""
+
+_SHED = b"node overloaded, request shed"
+"""The error of a node that runs too many searches at once. Its status is 429. GraphQL reports `_OVERLOAD` instead.
+
+https://github.com/weaviate/weaviate/pull/12078
+"""
 
 _MAX_ERROR_SIZE = 10_000
 
@@ -39,8 +47,10 @@ class RetryPolicy:
     """Decides after each attempt whether to retry, and after how many seconds.
 
     Only idempotent requests are retried, only after transient errors, never past the deadline of the call, and never
-    beyond the budget that all threads of a client share.
+    beyond the budget that all threads of a client share. `wait_after_overload` is the one exception to the budget.
     """
+
+    successes = 0  # only its changes matter, so threads need no lock
 
     def __init__(
         self,
@@ -61,6 +71,23 @@ class RetryPolicy:
             return None
         return self.wait_before(attempt, outcome, deadline.remaining()) if self.allows(attempt, request) else None
 
+    def wait_after_overload(
+        self, attempt: int, refusal: Outcome, deadline: Deadline, is_in_burst: Callable[[], bool]
+    ) -> float | None:
+        """Like `wait_after`, for a free search that an overloaded server has refused. The retry is outside the budget.
+
+        One burst of searches gets more refusals than the budget has retries. While `is_in_burst()` says that the server
+        works on other requests of this client, the default settings put no limit on the attempts.
+        """
+        if self.settings is None or not self.settings.budget:
+            return None
+        if self.settings == Retry() and is_in_burst():
+            # Searches that return together would be refused together, and leave the server idle in between.
+            return self._seconds_before(attempt, refusal, deadline.remaining(), spread=1)
+        if attempt > self.settings.attempts:
+            return None
+        return self._seconds_before(attempt, refusal, deadline.remaining())
+
     def allows(self, attempt: int, request: Request) -> bool:
         """Return True if the request is idempotent, and the settings allow another attempt after number `attempt`."""
         return self.settings is not None and request.repeatable and attempt <= self.settings.attempts
@@ -80,14 +107,18 @@ class RetryPolicy:
         Return None if retries are off, if the budget is used up, or if the wait would exceed `LONGEST_RETRY_AFTER` or
         the `left` seconds until the deadline.
         """
+        wait = self._seconds_before(number, outcome, left)
+        return wait if wait is not None and self._budget.take() else None
+
+    def _seconds_before(self, number: int, outcome: Outcome, left: float | None, spread: float = 0.25) -> float | None:
         if self.settings is None:
             return None
         wait = retry_after(outcome, self._now())
         if wait is None:
-            wait = backoff(number, self.settings.base, self.settings.cap) * (1 - 0.25 * self._jitter())
+            wait = backoff(number, self.settings.base, self.settings.cap) * (1 - spread * self._jitter())
         if wait > LONGEST_RETRY_AFTER or (left is not None and wait >= left):
             return None
-        return wait if self._budget.take() else None
+        return wait
 
     def with_settings(self, settings: Retry | None) -> RetryPolicy:
         """Return a policy with other settings and its own budget."""
@@ -95,6 +126,7 @@ class RetryPolicy:
 
     def refund(self, retries: float = 0.1) -> None:
         """Record a success, which adds `retries` back to the retry budget."""
+        self.successes += 1
         self._budget.refund(retries)
 
 
@@ -151,6 +183,25 @@ def will_pass(response: Response, statuses: Container[int] = TRANSIENT_STATUSES)
         has_errors = content.startswith(b'{"data":') and len(content) < _MAX_ERROR_SIZE and b'"errors":' in content
         return has_errors and _OVERLOAD in content
     return status == 500 and _OVERLOAD in content
+
+
+def is_overload(outcome: Outcome) -> bool:
+    """Return True if the server has refused a search because it runs too many. A proxy's status 429 does not count."""
+    if isinstance(outcome, WeaviateConnectionError):
+        return False
+    if outcome.status_code == 429:
+        return _SHED in outcome.content
+    body = object_or_none(outcome) or {}
+    errors = {200: body.get("errors"), 500: [body]}.get(outcome.status_code)
+    return is_list(errors) and says_overload(errors)
+
+
+def says_overload(errors: Sequence[Any]) -> bool:
+    """Return True if a query has failed only because the server runs too many searches.
+
+    The whole message has to be the server's, because a provider's error or a quoted value can contain the same words.
+    """
+    return {message_of(error) for error in errors} == {_OVERLOAD.decode()}
 
 
 def is_proxy_timeout(status: int | None, seconds: float) -> bool:
