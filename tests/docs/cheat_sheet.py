@@ -16,7 +16,7 @@ from typing import NamedTuple, assert_type
 import {module} as library
 from {module} import Article, Author, Note
 from weaviate import Embed
-from weaviate.classes import with_class_name
+from weaviate.classes import extra_properties, with_class_name, with_extra_properties
 from weaviate.util import generate_uuid5
 class Hit(NamedTuple):
     slug: str

@@ -333,3 +333,40 @@ class ColumnVector:
     def tolist(self) -> list[float]:
         """Return the numbers."""
         return cast("list[float]", self._floats.tolist())
+
+
+class ExtraRow(dict[str, Any]):
+    """The result of `with_extra_properties`: the properties of a write, and what a dict can't say about them.
+
+    `extra_names` are the keys that the typed class is meant to lack. The other attributes come from the typed object.
+    """
+
+    extra_names: frozenset[str] = frozenset()
+    class_name = ""
+    uuid: str | None = None
+    tenant: str | None = None
+
+    def check_class(self, name: str) -> None:
+        """Raise `ValueError` if a write names another class than that of the typed object."""
+        if name != self.class_name:
+            raise ValueError(
+                f"the row is of class {self.class_name}, not {name}: pass {self.class_name} as the class, or give "
+                f"with_extra_properties an object of a typed class for {name}"
+            )
+
+
+def without_nulls(properties: JsonObject, phones: Iterable[str] = ()) -> JsonObject:
+    """Return the properties of a query's row as the REST API has them: without None, also inside nested objects.
+
+    The phone numbers, whose names are `phones`, also lose their other empty fields.
+    """
+    values: JsonObject = _without_nulls(properties)
+    for name in values.keys() & phones:
+        values[name] = {key: value for key, value in values[name].items() if value}
+    return values
+
+
+def _without_nulls(value: Any) -> Any:
+    if is_object(value):
+        return {key: _without_nulls(item) for key, item in sorted(value.items()) if item is not None}
+    return [_without_nulls(item) for item in value] if is_list(value) and value and is_object(value[0]) else value

@@ -6,9 +6,13 @@ from functools import reduce
 from typing import TYPE_CHECKING, Any, Generic, NoReturn, TypeVar
 
 from weaviate.classes.property_paths import R
+from weaviate.exceptions import QueryValueError
+from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
+
+    from weaviate.types import AnyDict
 
 
 class UseHasWordsOrFieldTokenization:
@@ -41,7 +45,7 @@ class Condition(Generic[R, Kind_co]):
 
     `&` and `|` join filters and `~` negates one. They bind tighter than comparisons: `(a > 1) & (b == 2)`. A parameter
     of type `Condition[Article, UseHasWordsOrFieldTokenization]` also accepts filters with `==` on a text that the
-    server compares by words.
+    server compares by words. One side of `&` and `|` can be a filter dict.
     """
 
     __slots__ = ("content",)
@@ -56,11 +60,21 @@ class Condition(Generic[R, Kind_co]):
     def __init__(self, content: dict[str, Any]) -> None:
         self.content = content
 
-    def __and__(self, other: Condition[R, Kind]) -> Condition[R, Kind_co | Kind]:
+    def __and__(self, other: Condition[R, Kind] | AnyDict) -> Condition[R, Kind_co | Kind]:
         return self._join("And", other)
 
-    def __or__(self, other: Condition[R, Kind]) -> Condition[R, Kind_co | Kind]:
+    def __or__(self, other: Condition[R, Kind] | AnyDict) -> Condition[R, Kind_co | Kind]:
         return self._join("Or", other)
+
+    def __rand__(self, other: AnyDict) -> Condition[R, Kind_co]:
+        if not is_mapping(other):
+            return NotImplemented
+        return _of_dict(other)._join("And", self)
+
+    def __ror__(self, other: AnyDict) -> Condition[R, Kind_co]:
+        if not is_mapping(other):
+            return NotImplemented
+        return _of_dict(other)._join("Or", self)
 
     def __invert__(self) -> Condition[R, Kind_co]:
         """Negate the filter. Servers before 1.33 reject negated filters."""
@@ -72,9 +86,11 @@ class Condition(Generic[R, Kind_co]):
     def __repr__(self) -> str:
         return f"<Condition {self.content}>"
 
-    def _join(self, operator: str, other: Condition[R, Kind]) -> Condition[R, Kind_co | Kind]:
-        if not isinstance(other, Condition):  # pyright: ignore[reportUnnecessaryIsInstance]
-            return NotImplemented
+    def _join(self, operator: str, other: Condition[R, Kind] | AnyDict) -> Condition[R, Kind_co | Kind]:
+        if not isinstance(other, Condition):
+            if not is_mapping(other):
+                return NotImplemented  # type: ignore[no-any-return]
+            other = _of_dict(other)
         operands = [
             operand
             for side in (self.content, other.content)
@@ -83,15 +99,34 @@ class Condition(Generic[R, Kind_co]):
         return Condition({"operator": operator, "operands": operands})
 
 
-def all_of(conditions: Iterable[Condition[R, Kind] | None]) -> Condition[R, Kind] | None:
-    """Combine filters with And, skipping None. If no filter is left, return None, which `with_where` ignores."""
-    given = [condition for condition in conditions if condition is not None]
+def _of_dict(where: AnyDict) -> Condition[Any, Any]:
+    """Wrap a filter dict, because `|` would merge two dicts into one filter. The query checks the rest of the dict."""
+    if "operator" not in where or (where["operator"] in {"And", "Or"} and not where.get("operands")):
+        raise QueryValueError(f"a filter needs the key 'operator', and And and Or need operands: {where!r:.200}")
+    return Condition(dict(where))
+
+
+def _conditions(filters: Iterable[Any]) -> list[Condition[Any, Any]]:
+    """Return the filters that are not None, with each dict as a `Condition`."""
+    given = [each for each in filters if each is not None]
+    return [_of_dict(each) if each.__class__ is not Condition and is_mapping(each) else each for each in given]
+
+
+def all_of(conditions: Iterable[Condition[R, Kind] | AnyDict | None]) -> Condition[R, Kind] | None:
+    """Combine typed filters and dicts with And, skipping None. If none is left, return None, which queries ignore.
+
+    If the list has a dict, mypy may need its type: `filters: list[Condition[Article] | dict[str, Any]] = [...]`.
+    """
+    given = _conditions(conditions)
     return reduce(lambda first, second: first & second, given) if given else None
 
 
-def any_of(conditions: Iterable[Condition[R, Kind] | None]) -> Condition[R, Kind]:
-    """Combine filters with Or, skipping None. Raises `ValueError` if no filter is left, since nothing would match."""
-    given = [condition for condition in conditions if condition is not None]
+def any_of(conditions: Iterable[Condition[R, Kind] | AnyDict | None]) -> Condition[R, Kind]:
+    """Combine typed filters and dicts with Or, skipping None. Raises `ValueError` if none is left: nothing matches.
+
+    If the list has a dict, mypy may need its type, as in `all_of`.
+    """
+    given = _conditions(conditions)
     if not given:
         raise ValueError("any_of needs at least one filter: with none, no object matches, so skip the query")
     return reduce(lambda first, second: first | second, given)

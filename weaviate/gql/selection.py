@@ -54,6 +54,9 @@ class LinkTo:
 
 Properties: TypeAlias = str | LinkTo | Sequence[str | LinkTo]
 
+ALL_PROPERTIES = "__allProperties"
+"""The field that `with_all_properties` selects. Only this client knows it, and GraphQL reserves such names."""
+
 _ONLY_STRINGS = frozenset({str})
 
 
@@ -102,7 +105,7 @@ def parse_selection(text: str) -> tuple[SelectionNode, ...]:
     if not stripped:
         return ()
     if stripped == "*":
-        raise QueryValueError("a query can't select '*': list the properties. data_object.iterate returns all of them")
+        raise QueryValueError("a query can't select '*': list the properties, or call with_all_properties()")
     if stripped.isidentifier() and stripped.isascii():
         return (field_node(stripped),)
     try:

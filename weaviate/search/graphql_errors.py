@@ -14,6 +14,7 @@ from graphql.language import FieldNode, OperationDefinitionNode
 from graphql.validation import FieldsOnCorrectTypeRule, KnownTypeNamesRule, PossibleFragmentSpreadsRule, ScalarLeafsRule
 
 from weaviate.gql.document import parse_document, print_node, selections
+from weaviate.gql.selection import ALL_PROPERTIES
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -102,7 +103,7 @@ def name_errors(document: DocumentNode, schema: GraphQLSchema | None) -> list[Js
     errors = validate(schema, document, _RULES)
     if errors and document.definitions[0].loc is None:
         errors = validate(schema, parse_document(print_node(document)), _RULES)
-    return [{"path": None, **error.formatted} for error in errors]
+    return [{"path": None, **error.formatted} for error in errors if f"'{ALL_PROPERTIES}'" not in error.message]
 
 
 _UNKNOWN_CLASS = re.compile(

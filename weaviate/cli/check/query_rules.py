@@ -10,6 +10,7 @@ from graphql import value_from_ast_untyped
 from weaviate._core.definitions import properties_by_name
 from weaviate.cli.check.vector_names import in_searches, unknown_vectors
 from weaviate.gql.document import fields_of
+from weaviate.gql.selection import ALL_PROPERTIES
 from weaviate.gql.validation import argument_errors, class_fields, no_property
 from weaviate.search.generative import prompt_properties
 from weaviate.types import is_object
@@ -25,7 +26,7 @@ ANY_CLASS = "the schema has"
 CURSOR_CONFLICT = "after can't be combined with "
 _STAND_IN = re.compile(r"[sS]tandIn\d+")
 _MISSING_NAME = re.compile(r"(?:Cannot query field '|has no (?:property|method) )(\w+)")
-_NOT_PROPERTIES = frozenset({"__typename", "_additional", "groupedBy", "meta"})
+_NOT_PROPERTIES = frozenset({ALL_PROPERTIES, "__typename", "_additional", "groupedBy", "meta"})
 
 
 def missing_name(message: str) -> str | None:

@@ -23,6 +23,7 @@ from weaviate.cli.check.query_rules import CURSOR_CONFLICT, cursor_errors, missi
 from weaviate.cli.check.stand_ins import ABOUT_STAND_IN, NoStandInError, StandIns
 from weaviate.exceptions import GraphQLRequiredError, QueryAttributeError, WeaviateBaseError
 from weaviate.gql.aggregate import AggregateBuilder
+from weaviate.gql.document import print_node
 from weaviate.gql.execute import QueryText
 from weaviate.gql.get import GetBuilder
 from weaviate.gql.multi_get import MultiGetBuilder
@@ -76,7 +77,7 @@ class Judge:
 
         If `is_complete` is False, other code may add clauses. Then errors that a clause could fix are left out.
         """
-        text = query.build()
+        text = query.build() if isinstance(query, QueryText) else print_node(query.ast())
         spend(len(text) // (_STEPS_OF_A_CALL if text in self._known else 1))
         if text not in self._known:
             self._known[text] = self._errors(query.ast())

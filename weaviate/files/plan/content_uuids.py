@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from weaviate._core.arguments import PROPERTY_NAME
 from weaviate._core.uuids import derived_uuid
 from weaviate.connect.encoding import encode_json
-from weaviate.files.values.column_names import property_name
+from weaviate.files.values.column_names import EXTRA_COLUMN, property_name
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -42,6 +42,8 @@ class ContentUuids:
         if is_converted and not self._is_file:
             places = self._properties.items()
             content = {place: row[name] for name, place in places if place and row.get(name) is not None}
+        if EXTRA_COLUMN in row:
+            content = content | {name: value for name, value in row[EXTRA_COLUMN].items() if value is not None}
         if self._references:
             from weaviate.classes.dict_values import with_target_uuids
 

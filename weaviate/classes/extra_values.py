@@ -1,0 +1,104 @@
+"""Read and write the properties that a typed class does not declare, such as metadata whose keys users choose."""
+
+# These functions belong to `Model`, but must not take names that properties may have.
+# pyright: reportPrivateUsage=false
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.arguments import PROPERTY_NAME, property_name_of
+from weaviate._core.definitions import omit
+from weaviate._core.objects import ExtraRow, without_nulls
+from weaviate.classes.record import Model, knows_uuid, payload_of, properties_of, uuid_of
+from weaviate.types import is_list_or_tuple, is_mapping
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+_RESERVED = frozenset({"_additional", "_creationtimeunix", "_id", "_lastupdatetimeunix", "id", "vector", "vectors"})
+"""The names, in lowercase, that mean something else to the server, to filters or to imports."""
+
+
+def extra_properties(obj: Model) -> dict[str, Any]:
+    """Return the stored values that an object was read with, but that its typed class does not declare.
+
+    The values are JSON, so a date is a string. A key without a value is absent, also inside nested objects.
+    `get_by_id` and `iterate` read cross-references and blobs too, and `with_all_properties()` does not.
+
+    Raises `ValueError` if only some properties were read, as in a query without `with_all_properties()`.
+    """
+    _check_object(obj)
+    if not obj._knows_undeclared_values():
+        raise ValueError(
+            f"this {type(obj).__name__} has only the properties that were selected: add with_all_properties() to the "
+            "query, or read the object with get_by_id"
+        )
+    return without_nulls(omit(obj._data, "_additional", *properties_of(type(obj))))
+
+
+def with_extra_properties(obj: Model, values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a row with the properties of a new typed object, and with `values` that its class does not declare.
+
+    Pass the row with the object's class to any write that takes a dict, also with `--strict`:
+    `create(with_extra_properties(Chunk(text="Tides"), {"page": 3}), Chunk)`. The write uses the object's uuid and
+    tenant, if it has them. A dict that you build from the row, as with `row | more`, is an ordinary dict without them.
+    As for any dict, type checkers ask for the argument `uuid` in `update` and `replace`.
+
+    As on the server, a key's first letter is lowercased.
+
+    Raises `ValueError` for:
+
+    * an object that was read from the server. Make a new one with only the values to write.
+    * a key that is no valid property name, or is reserved, such as "id" and "vector".
+    * a key that equals another key or a declared property, in any case or by its Python name.
+    * a list of dicts with the key "beacon", which the server would take for cross-references.
+    """
+    _check_object(obj)
+    kind = type(obj)
+    if not is_mapping(values):
+        raise TypeError(f"values must be a dict, {type(values).__name__} was given")
+    if obj._origin.was_read:  # as a dict, it would lose its vectors in a replace, and undo newer writes in an update
+        name = kind.__name__
+        raise ValueError(
+            f"this {name} was read from the server, and with_extra_properties takes only a new object. To change some "
+            f"values and keep the others, call update(with_extra_properties({name}(), changes), {name}, uuid)"
+        )
+    extra = _with_stored_names(values, kind)
+    for key, value in extra.items():
+        if is_list_or_tuple(value) and any(is_mapping(item) and "beacon" in item for item in value):
+            raise ValueError(
+                f"the list {key!r} has a dict with the key 'beacon', which the server takes for a cross-reference: "
+                "rename that key, or declare the cross-reference in the class"
+            )
+    row = ExtraRow(payload_of(obj) | extra)
+    row.class_name = kind.__collection__
+    row.extra_names = frozenset(extra)
+    row.uuid = uuid_of(obj) if knows_uuid(obj) else None
+    row.tenant = None if obj._origin.is_seed else obj._origin.tenant
+    return row
+
+
+def _check_object(obj: object) -> None:
+    if not isinstance(obj, Model):
+        raise TypeError(f"obj must be an object of a typed class, {obj!r:.80} was given")
+
+
+def _with_stored_names(values: Mapping[Any, Any], kind: type[Model]) -> dict[str, Any]:
+    """Return `values` under the names that the server stores. A class can't have two names that differ only in case."""
+    taken = {
+        spelling.lower(): f"the property {kind.__name__}.{item.attribute}: set it on the object, or rename the key"
+        for item in properties_of(kind).values()
+        for spelling in (item.name, item.attribute)
+    }
+    for key in values:
+        if not (isinstance(key, str) and PROPERTY_NAME.fullmatch(key)):
+            raise ValueError(
+                f"the key {key!r} is no valid property name: use a letter or _, then letters, digits and _"
+            )
+        if key.lower() in taken:
+            raise ValueError(f"the key {key!r} collides with {taken[key.lower()]}")
+        if key.lower() in _RESERVED or key.startswith("__"):
+            raise ValueError(f"the key {key!r} is reserved: rename it")
+        taken[key.lower()] = f"the key {key!r}: leave one out"
+    return {property_name_of(key): value for key, value in values.items()}
