@@ -1,4 +1,4 @@
-"""The tutorial and the recipes work as they are written. tests/server/test_tutorial.py runs them on real servers.
+"""The tutorial and the recipes work as they are written. tests/server/docs/test_tutorial.py runs them on real servers.
 
 tests/packaging/test_installed_manual.py follows the whole tutorial, in an environment of its own.
 """

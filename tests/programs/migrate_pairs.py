@@ -1,4 +1,4 @@
-"""Migrate drawn pairs of class definitions: the long form of tests/server/migrations/test_drawn_pairs.py.
+"""Migrate drawn pairs of class definitions: the long form of tests/server/migration/test_drawn_pairs.py.
 
     python -m tests.programs.migrate_pairs 1.39 FIRST_SEED LAST_SEED [--three-nodes]
 
@@ -17,9 +17,9 @@ from functools import partial
 
 import weaviate
 from tests.programs.three_nodes import server_or_cluster
-from tests.server.migrations.class_pairs import Pair
-from tests.server.migrations.pair_runs import EXPECTED_WARNINGS, FINISHED, check_migration
-from tests.server.migrations.two_models import serving_models
+from tests.server.migration.class_pairs import Pair
+from tests.server.migration.pair_runs import EXPECTED_WARNINGS, FINISHED, check_migration
+from tests.server.migration.two_models import serving_models
 from tests.support import servers
 
 

@@ -34,7 +34,7 @@ from typing import NamedTuple
 
 import weaviate
 from tests.programs.three_nodes import server_or_cluster
-from tests.server.migrations.indexed_objects import missed_by_search
+from tests.server.migration.indexed_objects import missed_by_search
 from tests.server.text_model import MODULE, serving_model, vector_of
 from tests.support import servers, stand_ins
 from weaviate.exceptions import WeaviateBaseError

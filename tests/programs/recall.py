@@ -19,8 +19,8 @@ import httpx2
 
 import weaviate
 from tests.programs.three_nodes import server_or_cluster
-from tests.server.migrations import rq_cases
-from tests.server.migrations.rq_cases import HARMLESS, NEEDS_COPY, REFILL, TOLERANCE, WARNED, Case
+from tests.server.migration import rq_cases
+from tests.server.migration.rq_cases import HARMLESS, NEEDS_COPY, REFILL, TOLERANCE, WARNED, Case
 from tests.support import servers
 from tests.support.definitions import stored
 from tests.support.migrations import Crash

@@ -1,6 +1,6 @@
 """Which of its expired matches a delete or an update reaches.
 
-tests/server/test_expired_writes.py shows this on real servers. Here, local mode imitates them.
+tests/server/classes/test_expired_writes.py shows this on real servers. Here, local mode imitates them.
 """
 
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Values that the server has and the module lacks. tests/server/test_older_module.py crosses all reads and writes."""
+"""Values that the server has and the module lacks. tests/server/classes/test_older_module.py crosses all reads and writes."""
 
 import copy
 

@@ -1,4 +1,4 @@
-"""Geo filters on a server whose index misses objects. `tests/server/test_geo_filters.py` has the real index."""
+"""Geo filters on a server whose index misses objects. `tests/server/query/test_geo_filters.py` has the real index."""
 
 import pytest
 

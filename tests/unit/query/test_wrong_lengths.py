@@ -1,6 +1,6 @@
 """Before 1.33 and in local mode, a delete or an update by a length checks its matches.
 
-tests/server/test_known_faults.py shows these bugs on real servers. Here, local mode imitates them.
+tests/server/query/test_known_faults.py shows these bugs on real servers. Here, local mode imitates them.
 """
 
 import re

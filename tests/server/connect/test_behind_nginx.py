@@ -9,7 +9,7 @@ import pytest
 
 import weaviate
 from tests.search import modules
-from tests.server.rag_program import run
+from tests.server.connect.rag_program import run
 from tests.support.definitions import stored, typed
 from tests.support.servers import NEWEST_CACHED
 from tests.support.web_servers import free_port

@@ -2,8 +2,8 @@
 
 import time
 
-from tests.server.migrations.class_pairs import IDLE_TENANT, UNNAMED
-from tests.server.migrations.two_models import DIMENSIONS
+from tests.server.migration.class_pairs import IDLE_TENANT, UNNAMED
+from tests.server.migration.two_models import DIMENSIONS
 from tests.support.copied_library import contents
 from tests.support.definitions import classes_like, uid
 from tests.support.servers import wait_until_writable

@@ -4,7 +4,7 @@ import httpx2
 import pytest
 
 import weaviate
-from tests.server.migrations.recall import COUNT, UNNAMED, DrawnVectors
+from tests.server.migration.recall import COUNT, UNNAMED, DrawnVectors
 from tests.support.definitions import prop
 from tests.support.servers import since, wait_until_writable
 

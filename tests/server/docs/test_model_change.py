@@ -6,7 +6,7 @@ import pytest
 
 import weaviate
 from tests.docs import projects
-from tests.server.model_change import create_articles, follow_section, serving_vectors, start_project
+from tests.server.docs.model_change import create_articles, follow_section, serving_vectors, start_project
 from tests.server.text_model import MODULE
 from tests.support.servers import NEWEST_CACHED
 from tests.support.tools import run_python

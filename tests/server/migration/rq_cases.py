@@ -8,7 +8,7 @@ from contextlib import contextmanager, suppress
 from uuid import uuid4
 
 import weaviate
-from tests.server.migrations.recall import COUNT, UNNAMED, DrawnVectors
+from tests.server.migration.recall import COUNT, UNNAMED, DrawnVectors
 from tests.support.definitions import classes_like, prop
 from tests.support.servers import wait_until_writable
 from weaviate.cli.command_line import main

@@ -3,7 +3,7 @@
 import pytest
 
 import weaviate
-from tests.server.migrations.two_models import TRANSFORMERS
+from tests.server.migration.two_models import TRANSFORMERS
 from tests.server.text_model import vector_of
 from tests.support.definitions import ONE, prop
 from tests.support.servers import NEWEST

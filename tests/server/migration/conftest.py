@@ -1,6 +1,6 @@
 import pytest
 
-from tests.server.migrations.two_models import serving_models
+from tests.server.migration.two_models import serving_models
 
 
 @pytest.fixture(scope="module")

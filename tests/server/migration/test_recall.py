@@ -5,8 +5,8 @@ from functools import cache
 import pytest
 
 import weaviate
-from tests.server.migrations import rq_cases
-from tests.server.migrations.rq_cases import HARMLESS, TOLERANCE, WARNED, WARNING, Case, warns
+from tests.server.migration import rq_cases
+from tests.server.migration.rq_cases import HARMLESS, TOLERANCE, WARNED, WARNING, Case, warns
 from tests.support.pages import blocks
 from tests.support.paths import ROOT
 from tests.support.servers import since

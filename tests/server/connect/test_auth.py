@@ -3,7 +3,7 @@
 import pytest
 
 import weaviate
-from tests.server.issuer import running_issuer
+from tests.server.connect.issuer import running_issuer
 from tests.support.local_mode import BACK_ENDS, IN_PROCESS
 from tests.support.servers import NEWEST, with_keys
 from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, AuthClientPassword

@@ -8,9 +8,9 @@ from itertools import count
 import pytest
 
 import weaviate
-from tests.server.migrations.class_pairs import Pair
-from tests.server.migrations.pair_runs import EXPECTED_WARNINGS, FINISHED, check_migration
-from tests.server.migrations.two_models import DIMENSIONS
+from tests.server.migration.class_pairs import Pair
+from tests.server.migration.pair_runs import EXPECTED_WARNINGS, FINISHED, check_migration
+from tests.server.migration.two_models import DIMENSIONS
 from tests.support import local_mode
 from tests.support.servers import VERSIONS
 from weaviate.local import HashingVectorizer
