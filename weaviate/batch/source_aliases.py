@@ -58,11 +58,13 @@ def from_class(reference: Item, sources: Mapping[str, str]) -> Item:
     return replace(reference, payload=encode_json(sent | {"from": source}, "item"))
 
 
-def has_alias_moved(connection: BaseConnection, references: Sequence[Item], sources: Mapping[str, str]) -> Steps[bool]:
-    """Return True if an alias of these references has left the class in `sources`, to which they were just sent.
+def mark_if_alias_moved(
+    connection: BaseConnection, references: Sequence[Item], sources: Mapping[str, str]
+) -> Steps[bool]:
+    """Mark references as doubtful if their alias has left the class in `sources`, and return True in that case.
 
-    They may then be only in the old class, which a migration can keep, so they become doubtful. They also become
-    doubtful if the lookup raises an error.
+    They were just sent to that class, so they may be only in the old class, which a migration can keep. They also
+    become doubtful if the lookup raises an error.
     """
     may_have_moved = True
     try:
