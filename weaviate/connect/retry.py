@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate.config import Retry
 from weaviate.connect.operations import object_or_none
+from weaviate.connect.transport import extend_message
 from weaviate.exceptions import WeaviateConnectionError, message_of
 from weaviate.types import is_list
 
@@ -17,6 +18,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Container, Sequence
 
     from weaviate.connect.transport import Deadline, Request, Response
+    from weaviate.exceptions import WeaviateGraphQLError
 
 Outcome: TypeAlias = "Response | WeaviateConnectionError"
 
@@ -34,6 +36,11 @@ _SHED = b"node overloaded, request shed"
 https://github.com/weaviate/weaviate/pull/12078
 """
 
+OVERLOAD_ADVICE = (
+    "The server runs too many searches at once. To stay below its limit, lower the size of the connection pool, as in "
+    "Config(connection_config=ConnectionConfig(session_pool_maxsize=20))."
+)
+
 _MAX_ERROR_SIZE = 10_000
 
 SLOW_SECONDS = 10.0
@@ -50,7 +57,8 @@ class RetryPolicy:
     beyond the budget that all threads of a client share. `wait_after_overload` is the one exception to the budget.
     """
 
-    successes = 0  # only its changes matter, so threads need no lock
+    successes = 0
+    """A counter of the successful requests. Only its changes matter, so threads need no lock."""
 
     def __init__(
         self,
@@ -72,16 +80,16 @@ class RetryPolicy:
         return self.wait_before(attempt, outcome, deadline.remaining()) if self.allows(attempt, request) else None
 
     def wait_after_overload(
-        self, attempt: int, refusal: Outcome, deadline: Deadline, is_in_burst: Callable[[], bool]
+        self, attempt: int, refusal: Outcome, deadline: Deadline, *, is_in_burst: bool
     ) -> float | None:
         """Like `wait_after`, for a free search that an overloaded server has refused. The retry is outside the budget.
 
-        One burst of searches gets more refusals than the budget has retries. While `is_in_burst()` says that the server
-        works on other requests of this client, the default settings put no limit on the attempts.
+        One burst of searches gets more refusals than the budget has retries. `is_in_burst` is True if the server works
+        on other requests of this client. The default settings then put no limit on the attempts.
         """
         if self.settings is None or not self.settings.budget:
             return None
-        if self.settings == Retry() and is_in_burst():
+        if self.settings == Retry() and is_in_burst:
             # Searches that return together would be refused together, and leave the server idle in between.
             return self._seconds_before(attempt, refusal, deadline.remaining(), spread=1)
         if attempt > self.settings.attempts:
@@ -111,6 +119,7 @@ class RetryPolicy:
         return wait if wait is not None and self._budget.take() else None
 
     def _seconds_before(self, number: int, outcome: Outcome, left: float | None, spread: float = 0.25) -> float | None:
+        """Like `wait_before`, without the budget. The backoff is shortened at random, by up to the share `spread`."""
         if self.settings is None:
             return None
         wait = retry_after(outcome, self._now())
@@ -192,8 +201,10 @@ def is_overload(outcome: Outcome) -> bool:
     if outcome.status_code == 429:
         return _SHED in outcome.content
     body = object_or_none(outcome) or {}
-    errors = {200: body.get("errors"), 500: [body]}.get(outcome.status_code)
-    return is_list(errors) and says_overload(errors)
+    if outcome.status_code == 500:  # the body of a failed message is its error
+        return says_overload([body])
+    errors = body.get("errors")
+    return outcome.status_code == 200 and is_list(errors) and says_overload(errors)
 
 
 def says_overload(errors: Sequence[Any]) -> bool:
@@ -202,6 +213,13 @@ def says_overload(errors: Sequence[Any]) -> bool:
     The whole message has to be the server's, because a provider's error or a quoted value can contain the same words.
     """
     return {message_of(error) for error in errors} == {_OVERLOAD.decode()}
+
+
+def with_advice_on_overload(error: WeaviateGraphQLError) -> WeaviateGraphQLError:
+    """Return the error of a query. If the server has refused the query for overload, add advice to its message."""
+    if says_overload(error.errors):
+        extend_message(error, OVERLOAD_ADVICE)
+    return error
 
 
 def is_proxy_timeout(status: int | None, seconds: float) -> bool:
