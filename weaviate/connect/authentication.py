@@ -17,7 +17,7 @@ from weaviate.warnings import Warnings
 if TYPE_CHECKING:
     from weaviate.auth import OidcAuth
     from weaviate.connect.encoding import ServerUrl
-    from weaviate.connect.header_functions import GivenHeaders
+    from weaviate.connect.header_functions import GivenHeaders, Headers
     from weaviate.connect.transport import Response
 
 _TOKEN_REFUSED = (
@@ -91,16 +91,17 @@ class ClientAuth:
 
 
 def with_advice_on_credentials(
-    refusal: Response, functions: GivenHeaders, *, has_login: bool, has_key: bool
+    refusal: Response, headers: Headers, functions: GivenHeaders, *, has_login: bool
 ) -> Response:
     """Add advice to a response with status 401, unless the default advice fits, which is to pass an API key.
 
-    `functions` are the headers whose values come from functions.
+    `headers` are the client's headers with fixed values, and `functions` are those whose values come from functions.
     """
     if has_login:
         return replace(refusal, note=_TOKEN_REFUSED)
     if "authorization" in dict(functions):
         return replace(refusal, note=_RESULT_REFUSED)
+    has_key = dict(headers).get("authorization", "").startswith("Bearer ")
     return replace(refusal, note=_KEY_REFUSED) if has_key else refusal
 
 

@@ -43,8 +43,10 @@ STRING_OR_COMMENT = r'(?s:"""(?:[^"\\]+|\\.|"(?!""))*+(?:""")?|"(?:[^"\\\n]+|\\.
 _WORDS = ("ask", "generate", "rerank", "summary", "tokens")
 _CLAUSE = r"\b(?:(?:generate|rerank|summary|tokens)[\s,]*\(|ask[\s,]*:)"
 
-_VECTORIZED = r"\b(?:hybrid|ask|near(?!Vector|Object)[A-Z]\w*)\b"
-"""The searches for which the server may call a vectorizer."""
+_VECTORIZED = r"(?:ask|hybrid|near(?!Vector|Object)[A-Z]\w*)"
+"""The names of the searches for which the server may call a vectorizer."""
+
+_VECTORIZED_CLAUSE = rf"\b{_VECTORIZED}[\s,]*:"
 
 
 def is_repeatable(operation: Operation[Any]) -> bool:
@@ -76,22 +78,29 @@ def is_paid(operation: Operation[Any]) -> bool:
     if operation.path != "/graphql":
         return False
     text = _query_text(body)
-    return any(word in text for word in _WORDS) and bool(re.search(_CLAUSE, re.sub(STRING_OR_COMMENT, " ", text)))
+    return any(word in text for word in _WORDS) and _has_clause(text, _CLAUSE)
 
 
 def may_call_vectorizer(operation: Operation[Any]) -> bool:
-    """Return True if the server may pay a vectorizer for a query. It does that before it checks for overload.
+    """Return True if the server may pay a vectorizer for a query. A node does that before it checks for overload.
 
-    In GraphQL's text, every hybrid search counts.
+    A hybrid search with its own vector needs no vectorizer. That shows only in a message, because GraphQL's text is not
+    parsed here.
     """
     body = operation.body
     if operation.path == "/graphql":
-        return bool(re.search(_VECTORIZED, re.sub(STRING_OR_COMMENT, " ", _query_text(body))))
+        return _has_clause(_query_text(body), _VECTORIZED_CLAUSE)
     if not is_object(body):
         return False
     if hybrid := body.get("hybridSearch") or body.get("hybrid"):
-        return bool(hybrid.get("nearText")) or not (hybrid.get("vectors") or hybrid.get("nearVector"))
-    return any(value and re.match(_VECTORIZED, key) for key, value in body.items())
+        has_vector = hybrid.get("vectors") or hybrid.get("nearVector")
+        return bool(hybrid.get("nearText")) or not has_vector
+    return any(value and re.fullmatch(_VECTORIZED, key) for key, value in body.items())
+
+
+def _has_clause(text: str, pattern: str) -> bool:
+    """Return True if a GraphQL query matches a pattern outside its strings and comments."""
+    return re.search(pattern, re.sub(STRING_OR_COMMENT, " ", text)) is not None
 
 
 def _query_text(body: Any) -> str:

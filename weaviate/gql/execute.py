@@ -13,6 +13,7 @@ from weaviate._server.catalog import Catalog, read_vector_names
 from weaviate.connect import operations
 from weaviate.connect.flow import OneDeadline
 from weaviate.connect.operations import decode_object
+from weaviate.connect.retry import with_advice_on_overload
 from weaviate.connect.transport import extend_message
 from weaviate.exceptions import (
     QueryValueError,
@@ -153,7 +154,7 @@ def run_query(query: QueryLike, settings: QuerySettings, *, raise_errors: bool =
             for name in _class_names(query):
                 extend_message(error, (yield from read_vector_names(name)))
         if raise_errors or settings.raise_errors:
-            raise error
+            raise with_advice_on_overload(error)
         _LOG.warning("the server answered a query with errors: %s", printable(str(error)))
     return result
 
