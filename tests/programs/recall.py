@@ -1,4 +1,4 @@
-"""Measure recall after each call that may update a class with RQ: the long form of migrations/test_recall.py.
+"""Measure recall after each call that may update a class with RQ: the long form of `test_recall.py`.
 
     python -m tests.programs.recall 1.39 SEED [--three-nodes] [--async-indexing] [--bits 1] [--only NAME]
     python -m tests.programs.recall 1.39 SEED --kills

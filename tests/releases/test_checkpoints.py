@@ -7,7 +7,7 @@ import shutil
 import subprocess
 import sys
 import zipfile
-from contextlib import suppress
+from contextlib import closing, suppress
 from itertools import count
 from pathlib import Path
 
@@ -16,10 +16,11 @@ import pytest
 import weaviate
 from tests.server.text_model import MODULE, serving_model, vector_of
 from tests.support.definitions import ONE, THREE, TWO
-from tests.support.migrations import CONVERTED, OLD, WANTED, Crash
+from tests.support.migrations import CONVERTED, OLD, UNCHANGED, WANTED, Crash
 from tests.support.servers import NEWEST
-from tests.support.stand_ins import ScriptedLocalMode
+from tests.support.stand_ins import Clock, ScriptedLocalMode, connection_over
 from weaviate.exceptions import MigrationError
+from weaviate.schema import Schema
 
 pytestmark = pytest.mark.tools
 
@@ -34,6 +35,7 @@ COMMITS = {
     "0.13.0": "eb8e7979",
     "0.17.0": "b4ee40ab",
     "0.18.0": "7c3cfc4c",
+    "0.19.0": "97ec2826",
 }
 SCENES = [("new alias", ""), ("moved alias", "a"), ("refill", "a"), ("alias to class", "")]
 PROGRAM = """
@@ -53,6 +55,11 @@ for way, tenant in json.loads(sys.argv[3]):
             scene.server.close()
         if scene.writes < number:
             break
+"""
+KEEPING = """
+from functools import partialmethod
+
+old.Scene.apply = partialmethod(old.Scene.apply, keep_old=True)
 """
 
 
@@ -137,6 +144,11 @@ def of_0_18_0(interrupt):
     return interrupt("0.18.0", 2)
 
 
+@pytest.fixture(scope="module")
+def of_0_19_0(interrupt):
+    return interrupt("0.19.0", 2)
+
+
 def opened(file, folder):
     return weaviate.Client(path=shutil.copy(file, folder))
 
@@ -157,6 +169,7 @@ def objects(client, name="Article", tenant=None):
         ("of_0_13_0", 25),
         ("of_0_17_0", 35),
         ("of_0_18_0", 35),
+        ("of_0_19_0", 35),
     ],
 )
 def test_every_checkpoint_continues(fixture, least, request, tmp_path):
@@ -173,6 +186,41 @@ def test_every_checkpoint_continues(fixture, least, request, tmp_path):
             if tenant:
                 statuses = {each.name: each.activity_status for each in client.schema.get_class_tenants("Article")}
                 assert statuses == {"a": "HOT", "z": "COLD"}, file.name
+
+
+def finish_with_kept_class(file):
+    """Apply the schema as on a server, and return the seconds until the run makes the kept class writable, or None."""
+    clock = Clock()
+    started = clock()
+    thaws = []
+
+    def record(request, send):
+        if b'"READY"' in (request.content or b""):
+            thaws.append(clock() - started)
+        return send(request)
+
+    network = ScriptedLocalMode(record, path=file)
+    with closing(network.local):
+        connection = connection_over(network, clock=clock)
+        connection.server_version, connection.apis.choice = "1.39.0", "graphql"
+        Schema(connection).apply(WANTED, keep_old=True)
+    return max(thaws, default=None)
+
+
+@pytest.mark.parametrize("tenant", ["", "a"])
+def test_a_run_of_0_19_0_with_keep_old_is_finished_after_the_wait(tenant, interrupt):
+    program = PROGRAM.replace("transport = ", KEEPING + "transport = ", 1)
+    files = sorted(interrupt("0.19.0", 1, [("moved alias", tenant)], program).glob("*.db"))
+
+    waits = [seconds for seconds in map(finish_with_kept_class, files) if seconds is not None]
+
+    assert len(waits) > 10
+    assert min(waits) >= 5
+    for file in files:
+        with weaviate.Client(path=file) as client:
+            assert class_names(client) == ["Article_v2", "Article_v3"], file.name
+            assert objects(client, tenant=tenant or None) == CONVERTED, file.name
+            assert objects(client, "Article_v2", tenant or None) == UNCHANGED, file.name
 
 
 def write_later(client, kind, tenant):

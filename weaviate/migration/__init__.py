@@ -10,6 +10,7 @@ If the server can't make a change in place, the class is replaced. The modules u
 * The *switch* takes the source out of use. Usually, the name that programs use becomes an alias of the copy.
 * A *refill* is the switch without an alias: the class is deleted, created again, and filled from the copy.
 * The *successor* is the class that has the objects in the end: the copy, or the refilled class.
+* The *kept* class is the source after a switch with `keep_old`. See `kept_class`.
 * A *stray* class is a class that another program creates, usually by auto-schema, while the name is free.
 * The *checkpoint* is the state of the migration. It is stored on the server, so that a later run can resume.
 * A *lease* lets one run at a time work on a checkpoint. See `run_lease`.

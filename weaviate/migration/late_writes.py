@@ -1,15 +1,10 @@
-"""Writes that come too late: those of a run that was taken over, and those that got no response and may still land.
-
-The writes of other programs can be late too. The server resolves an alias when a request arrives, but checks for a
-read-only shard only when it stores the object. So a write can reach the old class long after the alias has moved.
-"""
+"""Writes that come too late: those of a run that was taken over, and those that got no response and may still land."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from weaviate._core.definitions import vectorizers
 from weaviate.connect.flow import Concurrent, Send, Together, intercept
 from weaviate.connect.operations import Operation
 from weaviate.connect.repeatable import may_be_timeout
@@ -24,32 +19,8 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow, FlowStep, Steps
     from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Request, Response
-    from weaviate.types import JsonObject
 
 T = TypeVar("T")
-
-_VALIDATION_SECONDS = 5
-"""The time that a server gets to validate a large batch, which includes a lookup for each cross-reference."""
-
-_RETRY_SECONDS = 15
-"""The time in which a node gives up a write that another node refuses. Its nine pauses add up to at most 11.3 seconds.
-
-https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/clients/client.go#L125-L150
-"""
-
-_FIRST_WITH_SHORT_RETRIES = (1, 35)
-
-_TIMEOUT_SECONDS = 60
-"""The server's default for `--write-timeout`, after which it sends no response. Before 1.35, a node retries as long."""
-
-
-def seconds_in_flight(definition: JsonObject, version: tuple[int, ...], *, is_cluster: bool) -> int:
-    """Return how long a write to a class can take from its arrival at the server until it reaches its shard."""
-    if vectorizers(definition):
-        return _TIMEOUT_SECONDS
-    if not is_cluster:
-        return _VALIDATION_SECONDS
-    return _RETRY_SECONDS if version >= _FIRST_WITH_SHORT_RETRIES else _TIMEOUT_SECONDS
 
 
 def while_owner(flow: Flow[T], check_owner: Callable[[], Flow[None]]) -> Flow[T]:

@@ -11,7 +11,7 @@ from tests.support.migrations import CONVERTED, FORBIDDEN, OLD, UNCHANGED, WANTE
 from tests.support.stand_ins import answer
 from weaviate.exceptions import MigrationError
 from weaviate.local import serve
-from weaviate.migration.late_writes import seconds_in_flight
+from weaviate.migration.kept_class import seconds_in_flight
 
 KEPT = "Article_v2"
 BOTH = {"classes": [WANTED, WANTED | {"class": "Book"}]}
@@ -72,6 +72,10 @@ def test_a_vectorizer_or_an_older_cluster_gets_a_minute(settings, version):
     assert seconds_in_flight(OLD | settings, version, is_cluster=True) == 60
 
 
+def test_a_cluster_gets_the_short_wait_from_1_35_on():
+    assert seconds_in_flight(OLD, (1, 35, 0), is_cluster=True) == 15
+
+
 def test_a_run_that_deletes_the_old_class_does_not_wait():
     run = Switch(Scene("moved alias"), nodes=3)
 
@@ -82,7 +86,7 @@ def test_a_run_that_deletes_the_old_class_does_not_wait():
 
 
 def test_local_mode_over_http_does_not_wait(monkeypatch):
-    monkeypatch.delattr("weaviate.migration.class_replacement.seconds_in_flight")
+    monkeypatch.delattr("weaviate.migration.kept_class.seconds_in_flight")
     with serve(grpc_port=None) as server, weaviate.Client(server.url) as client:
         client.schema.create_class(OLD | {"class": KEPT})
         client.alias.create("Article", KEPT)
@@ -200,6 +204,40 @@ def test_the_next_run_does_not_wait_for_a_kept_class_that_is_gone():
 
     assert run() - started < 5
     assert classes(scene) == ["Article_v3"]
+
+
+def gone_back_after_ctrl_c():
+    scene = Scene("moved alias")
+    with pytest.raises(KeyboardInterrupt):
+        Switch(scene, on_poll=press_ctrl_c).apply(keep_old=True)
+    scene.client.alias.update("Article", KEPT)
+    return scene
+
+
+def test_the_next_run_does_not_wait_if_the_alias_is_back():
+    scene = gone_back_after_ctrl_c()
+    run = Switch(scene, nodes=3)
+    started = run()
+
+    run.apply(OLD)
+
+    assert run() - started < 15
+    assert (scene.objects(), statuses(scene, KEPT)) == (UNCHANGED, {"READY"})
+    assert classes(scene) == [KEPT, "Article_v3"]
+
+
+def test_without_the_new_class_the_user_makes_the_kept_class_writable():
+    scene = gone_back_after_ctrl_c()
+    schema = scene.client.schema
+    schema.delete_class("Article_v3")
+
+    with pytest.raises(MigrationError, match="delete Article_migration too"):
+        Switch(scene).apply(OLD)
+    schema.delete_class("Article_migration")
+    schema.update_class_shard(KEPT, "READY")
+
+    assert (scene.objects(), statuses(scene, KEPT)) == (UNCHANGED, {"READY"})
+    assert not schema.diff(OLD)
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,79 @@
+"""A migration trains a compression that it turns on, and costs no index its recall."""
+
+import pytest
+
+import weaviate
+from tests.server.migration.recall import COUNT, DrawnVectors
+from tests.server.migration.rq_cases import NEEDS_COPY, ON, REFILL, named
+from tests.support.definitions import prop
+from tests.support.servers import since, wait_until_writable
+
+pytestmark = pytest.mark.parametrize("version", since("1.38"))
+
+DRAWN = DrawnVectors(seed=1)
+RQ = named(rq=ON)
+TRAINED = {"pq": named(pq=ON | {"centroids": 16, "segments": 128}), "sq": named(sq=ON)}
+
+each_switch = pytest.mark.parametrize("options", [REFILL, {"alias": True}], ids=["refill", "alias"])
+
+
+@pytest.fixture
+def client(server, version):
+    with weaviate.Client(server(version, {"CLUSTER_HOSTNAME": "training"}).url) as client:
+        yield client
+        client.schema.delete_all()
+
+
+def note(**vectors):
+    return {"class": "Note", "properties": [prop("n", "int")], "vectorConfig": vectors}
+
+
+def is_compressed(client):
+    """Return True if any vector of the class is compressed."""
+    (node,) = client.cluster.get_nodes_status(client.schema.get("Note")["class"], "verbose")
+    (shard,) = node["shards"]
+    return shard["compressed"]
+
+
+@each_switch
+@pytest.mark.parametrize("compression", TRAINED)
+@pytest.mark.parametrize("before", [named(), RQ], ids=["none", "rq"])
+def test_the_new_compression_is_trained_when_apply_returns(client, before, compression, options):
+    client.schema.create_class(note(first=before))
+    DRAWN.store(client, "Note", ["first"])
+
+    client.schema.apply(note(first=TRAINED[compression]) | NEEDS_COPY, **options)
+
+    assert is_compressed(client)
+    assert DRAWN.recall(client, "Note", "first") >= 0.9
+
+
+@each_switch
+def test_a_class_that_is_too_small_for_pq_is_migrated_and_takes_writes(client, options):
+    client.schema.create_class(note(first=RQ))
+    DRAWN.store(client, "Note", ["first"], range(20))
+
+    client.schema.apply(note(first=named(pq=ON)), **options)
+
+    DRAWN.store(client, "Note", ["first"], range(20, COUNT))
+    assert not is_compressed(client)
+    assert DRAWN.recall(client, "Note", "first") >= 0.9
+
+
+@each_switch
+def test_an_empty_index_with_rq_keeps_its_recall_also_after_the_advised_training(client, options, caplog):
+    client.schema.create_class(note(first=RQ, second=RQ))
+    DRAWN.store(client, "Note", ["first"])
+
+    client.schema.apply(note(first=TRAINED["sq"], second=RQ), **options)
+
+    DRAWN.store(client, "Note", ["first", "second"])
+    assert DRAWN.recall(client, "Note", "second") >= 0.9
+
+    name = client.schema.get("Note")["class"]
+    assert f"call schema.update_config('{name}', {{}})" in caplog.text
+    client.schema.update_config(name, {})
+    wait_until_writable(client, name)
+
+    assert DRAWN.recall(client, "Note", "first") >= 0.9
+    assert DRAWN.recall(client, "Note", "second") >= 0.9

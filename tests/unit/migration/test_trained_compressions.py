@@ -1,0 +1,168 @@
+"""A migration trains PQ, SQ and centered RQ by an update of the filled class, unless that can damage another index."""
+
+import json
+
+import pytest
+
+from tests.support.definitions import prop, uid
+from tests.support.migrations import Scene, Worker
+from tests.support.stand_ins import answer
+from weaviate.local.schema import vector_indexes
+
+ON = {"enabled": True}
+RQ = {"rq": ON}
+CENTERED = {"rq": ON | {"centering": True}}
+TRAINED = {"pq": {"pq": ON}, "sq": {"sq": ON}, "centered rq": CENTERED}
+NEEDS_COPY = {"invertedIndexConfig": {"indexNullState": True}}
+ADVICE = "call schema.update_config('{}', {{}})"
+
+each_switch = pytest.mark.parametrize("way", ["new alias", "refill"])
+each_trained = pytest.mark.parametrize("compression", TRAINED.values(), ids=TRAINED)
+
+
+@pytest.fixture(autouse=True)
+def settings_of_newer_servers(monkeypatch):
+    """Let local mode store two settings that it would ignore."""
+    monkeypatch.setitem(vector_indexes.HNSW["rq"], "centering", value=False)
+    for kind in ("bq", "rq"):
+        monkeypatch.setitem(vector_indexes.FLAT[kind], "rescoreFactor", -1)
+
+
+def note(**compressions):
+    """Return a class with a named vector for each keyword."""
+    vectors = {name: {"vectorizer": {"none": {}}, "vectorIndexConfig": each} for name, each in compressions.items()}
+    return {"class": "Note", "properties": [prop("n", "int")], "vectorConfig": vectors}
+
+
+class Training(Worker):
+    """A server on which the class has a value of the vector `first`. A new class is compressed once it is updated."""
+
+    def __init__(self, way, definition, *, has_enough_vectors=True):
+        super().__init__(Scene(way), self.respond)
+        self.has_enough_vectors = has_enough_vectors
+        self.successor = "Note" if way == "refill" else "Note_v2"
+        self.uncompressed = set()
+        self.updates = []
+        self.client = self.scene.client
+        self.client.schema.create_class(definition)
+        self.client.data_object.create({"n": 1}, "Note", uid(1), {"first": [1, 2]})
+
+    def respond(self, request, send):
+        response = send(request)
+        name = request.target.partition("?")[0].rpartition("/")[2]
+        if (request.method, request.target) == ("POST", "/v1/schema") and response.status_code == 200:
+            self.uncompressed.add(json.loads(request.content)["class"])
+        elif (request.method, request.target) == ("PUT", f"/v1/schema/{name}"):
+            self.updates.append(name)
+            if self.has_enough_vectors and self.client.data_object.exists(uid(1), class_name=name):
+                self.uncompressed.discard(name)
+        elif request.target.startswith("/v1/nodes/"):
+            content = response.json()
+            for shard in content["nodes"][0]["shards"]:
+                shard["compressed"] = name not in self.uncompressed
+            return answer(200, content)
+        return response
+
+    def migrate(self, wanted):
+        self.apply(wanted | NEEDS_COPY)
+        assert self.client.schema.get("Note")["class"] == self.successor
+        assert not self.client.schema.diff(wanted | NEEDS_COPY)
+
+    def is_trained(self):
+        return self.successor not in self.uncompressed
+
+
+@each_switch
+@each_trained
+@pytest.mark.parametrize("before", [{}, RQ], ids=["none", "rq"])
+def test_a_new_compression_is_trained_by_one_update(way, before, compression):
+    server = Training(way, note(first=before))
+
+    server.migrate(note(first=compression))
+
+    assert server.is_trained()
+    assert server.updates == [server.successor]
+
+
+@each_switch
+@each_trained
+def test_a_trained_compression_is_kept(way, compression):
+    server = Training(way, note(first=compression))
+
+    server.migrate(note(first=compression))
+
+    assert server.is_trained()
+
+
+@each_switch
+def test_a_class_with_too_few_vectors_for_its_new_compression_is_migrated(way):
+    server = Training(way, note(first=RQ), has_enough_vectors=False)
+
+    server.migrate(note(first=TRAINED["pq"]))
+
+    assert server.updates == [server.successor]
+
+
+@pytest.mark.parametrize("compression", [{}, RQ, {"bq": ON}], ids=["none", "rq", "bq"])
+def test_a_compression_without_training_gets_no_update(compression, caplog):
+    server = Training("new alias", note(first=TRAINED["sq"]))
+
+    server.migrate(note(first={"sq": {"enabled": False}} | compression))
+
+    assert server.updates == []
+    assert "not trained" not in caplog.text
+
+
+@each_switch
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [*((RQ, each) for each in TRAINED.values()), (CENTERED, CENTERED)],
+    ids=[*TRAINED, "kept centered rq"],
+)
+def test_an_empty_index_with_rq_gets_no_update_and_the_log_says_how_to_train(way, before, after, caplog):
+    server = Training(way, note(first=before, second=RQ))
+
+    server.migrate(note(first=after, second=RQ))
+
+    assert server.updates == []
+    assert caplog.text.count(ADVICE.format(server.successor)) == 1
+
+
+@each_switch
+def test_an_empty_index_with_centered_rq_neither_stops_the_training_nor_warns(way):
+    server = Training(way, note(first=RQ, second=CENTERED))
+
+    server.migrate(note(first=TRAINED["sq"], second=CENTERED))  # a warning is an error here
+
+    assert server.is_trained()
+
+
+@each_switch
+@pytest.mark.parametrize("other", [{}, RQ], ids=["none", "rq"])
+def test_a_class_with_both_kinds_of_vectors_is_trained(way, other, caplog):
+    unnamed = {"vectorizer": "none", "vectorIndexType": "hnsw"}
+    server = Training(way, note(first={}))
+    server.client.schema.delete_class("Note")
+    server.client.schema.apply(note(first={}) | unnamed)
+    server.client.data_object.create({"n": 1}, "Note", uid(1), {"default": [2, 1], "first": [1, 2]})
+
+    server.migrate(note(first=other) | unnamed | {"vectorIndexConfig": TRAINED["sq"]})
+
+    assert server.is_trained()
+    assert "not trained" not in caplog.text
+
+
+@pytest.mark.parametrize("setting", ["rescoreFactor", "rescoreLimit"])
+@pytest.mark.parametrize("kind", ["bq", "rq"])
+def test_the_rescoring_of_a_flat_index_changes_in_place(kind, setting):
+    def flat(value):
+        return {"class": "Note", "vectorIndexType": "flat", "vectorIndexConfig": {kind: ON | {setting: value}}}
+
+    scene = Scene("new alias")
+    scene.client.schema.create_class(flat(2))
+
+    (plan,) = scene.client.schema.apply(flat(4)).classes
+
+    stored = scene.client.schema.get("Note")
+    assert [change.takes for change in plan.changes] == ["call"]
+    assert (stored["class"], stored["vectorIndexConfig"][kind][setting]) == ("Note", 4)
