@@ -3,6 +3,7 @@
 import ast
 import asyncio
 import inspect
+import pydoc
 import re
 from pathlib import Path
 from textwrap import dedent
@@ -14,7 +15,9 @@ import weaviate
 from tests.docs.cheat_sheet import evaluate
 from tests.support.paths import ROOT
 from tests.support.tools import generated_module
+from weaviate.aio.query import AsyncQuery
 from weaviate.cli.command_line import main as command
+from weaviate.gql import Query
 from weaviate.local import serve
 
 HELP = inspect.getdoc(weaviate.Client) or ""
@@ -35,6 +38,23 @@ def test_it_names_only_what_is_public():
     public = {f"weaviate.{name}" for name in weaviate.__all__} | {"weaviate.connect.Transport"}
 
     assert set(re.findall(r"weaviate(?:\.\w+)+", HELP)) <= public
+
+
+@pytest.mark.parametrize(("resource", "prefix"), [(Query, ""), (AsyncQuery, "Async")], ids=["blocking", "asyncio"])
+@pytest.mark.parametrize(
+    ("method", "argument"),
+    [
+        ("get", "class_name: 'str | type[A]'"),
+        ("get", "properties: 'Properties | Selection[A] | None' = None"),
+        ("aggregate", "class_name: 'str | type[A]'"),
+        ("multi_get", "get_builder: 'Sequence[{0}GetBuilder] | Sequence[{0}TypedGet[A]]'"),
+    ],
+)
+def test_the_help_of_a_query_method_shows_real_types(resource, prefix, method, argument):
+    shown = pydoc.plain(pydoc.render_doc(getattr(resource, method)))
+
+    assert argument.format(prefix) in shown
+    assert "Any" not in shown
 
 
 @pytest.mark.parametrize("main", [command, codegen], ids=["weaviate-typed", "weaviate-codegen"])
