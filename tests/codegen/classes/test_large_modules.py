@@ -3,13 +3,14 @@
 import hashlib
 import json
 import re
+import subprocess
 
 import pytest
 from weaviate_codegen.classes import module
 from weaviate_codegen.cli import main
 
 from benchmarks import type_check_programs
-from tests.support.tools import generated_module, load_module
+from tests.support.tools import generated_module, installed, load_module
 
 plain_and_strict = pytest.mark.parametrize("options", [[], ["--strict"]], ids=["plain", "strict"])
 
@@ -99,6 +100,25 @@ def test_check_accepts_a_large_module_of_this_version_and_of_0_18(generate, out,
     generate(classes, *options)
 
     assert generate(classes, "--check") == 0
+
+
+def test_check_accepts_a_large_strict_module_of_0_19(generate, out):
+    classes = things(5, properties=100)
+    generate(classes, "--strict")
+    out.write_bytes(out.read_bytes().replace(b"  # noqa: TC006, RUF100", b""))
+    assert hashlib.sha256(out.read_bytes()).hexdigest()[:16] == "30fe19b374fb5667"  # of the module that 0.19.0 wrote
+
+    assert generate(classes, "--check") == 0
+
+
+@pytest.mark.parametrize("rules", ["TC", "RUF100"])
+def test_a_large_strict_module_passes_ruff_with_and_without_its_rule_for_casts(generate, out, rules):
+    generate(things(5, properties=100), "--strict")
+
+    command = [installed("ruff"), "check", "--isolated", "--no-cache", f"--select={rules}", out]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+
+    assert done.returncode == 0, done.stdout
 
 
 def wide_classes(count):
