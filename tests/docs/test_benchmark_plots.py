@@ -1,6 +1,7 @@
 """Benchmarks record their tables, and the plots of the documentation show the recorded runs."""
 
 import json
+import re
 
 import pytest
 
@@ -55,6 +56,26 @@ def test_the_ratios_of_pages_are_those_of_the_recorded_run():
     page = (recorded_runs.ROOT / "docs/performance.md").read_text("utf-8")
 
     assert recorded_runs.with_pages(page.replace("| a sorted page |", "| outdated |"), run) == page
+
+
+def runs_of_the_readme():
+    results = recorded_runs.ROOT / "benchmarks/results"
+    return {name: json.loads((results / f"{name}.json").read_text()) for name in ("server", "pages", "sorts")}
+
+
+def test_the_figures_of_the_readme_are_those_of_the_recorded_runs():
+    readme = (recorded_runs.ROOT / "README.md").read_text("utf-8")
+    outdated, figures = re.subn(r"(\d+ to )?\d+(?=%| times as long)", "7", readme)
+
+    assert figures == 4
+    assert recorded_runs.with_summary(outdated, runs_of_the_readme()) == readme
+
+
+def test_a_readme_that_lacks_a_sentence_on_speed_is_refused():
+    readme = (recorded_runs.ROOT / "README.md").read_text("utf-8")
+
+    with pytest.raises(ValueError, match="one figure after 'a count takes ', but has 0"):
+        recorded_runs.with_summary(readme.replace("a count takes", "counts take"), runs_of_the_readme())
 
 
 def test_a_wrong_answer_of_version_4_at_any_distance_is_marked():
