@@ -9,14 +9,15 @@ import pytest
 import weaviate
 from tests.support.stand_ins import DisguisedLocalMode, ScriptedTransport, answer, connection_over, disguised
 from tests.support.web_servers import QuietHandler, WebServer, running
-from weaviate.config import Retry
+from weaviate.config import ConnectionConfig, Retry
 from weaviate.connect.flow import respond
 from weaviate.connect.operations import graphql_post, message_call
 from weaviate.connect.repeatable import may_call_vectorizer
 from weaviate.connect.retry import is_overload
-from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
 
 SHED = answer(429, {"code": "resource_exhausted", "message": "query admission: node overloaded, request shed (429)"})
+BY_OLDER_LIMITER = answer(500, {"code": "unknown", "message": "429 Too many requests"})
 BY_GRAPHQL = answer(200, b'{"data":{"Get":{"Tide":null}},"errors":[{"message":"429 Too many requests"}]}')
 ROWS = {"data": {"Get": {"Tide": []}}}
 SEATS, SEARCHES = 10, 40
@@ -57,6 +58,10 @@ def search(client):
     return client.query.get("Tide", ["title"]).with_near_vector({"vector": [1, 0]}).with_limit(1).do()
 
 
+def search_by_text(client):
+    return client.query.get("Tide", ["title"]).with_near_text({"concepts": ["sea"]}).with_limit(1).do()
+
+
 def test_gathered_searches_succeed_although_the_first_ones_outlast_the_usual_retries(node):
     async def main():
         async with weaviate.AsyncClient(node.url, weaviate.AuthApiKey("key")) as client:
@@ -68,6 +73,19 @@ def test_gathered_searches_succeed_although_the_first_ones_outlast_the_usual_ret
 def test_searches_of_threads_succeed_although_the_first_ones_outlast_the_usual_retries(node):
     with weaviate.Client(node.url, weaviate.AuthApiKey("key")) as client, ThreadPoolExecutor(SEARCHES) as threads:
         assert list(threads.map(search, [client] * SEARCHES)) == [ROWS] * SEARCHES
+
+
+def test_the_advised_size_of_the_pool_avoids_refusals(node):
+    config = weaviate.Config(connection_config=ConnectionConfig(session_pool_maxsize=SEATS))
+
+    async def main():
+        async with weaviate.AsyncClient(node.url, weaviate.AuthApiKey("key"), additional_config=config) as client:
+            searches = asyncio.gather(*(search_by_text(client) for _ in range(SEARCHES)))
+            asyncio.get_running_loop().call_later(0.2, node.has_loaded.set)
+            return await searches
+
+    assert asyncio.run(main()) == [ROWS] * SEARCHES
+    assert node.refusals == 0
 
 
 def test_a_lone_search_stops_after_the_usual_retries(node):
@@ -130,6 +148,7 @@ def test_only_a_search_that_pays_for_an_embedding_needs_the_budget(clauses, requ
     [
         ('nearText: {concepts: ["sea"]}', True),
         ('hybrid: {query: "sea"}', True),
+        ('nearImage : {image: "AAAA"}', True),
         ("nearVector: {vector: [1, 0]}", False),
         ('bm25: {query: "hybrid nearText"}', False),
     ],
@@ -138,6 +157,12 @@ def test_searches_in_graphql_that_pay_for_an_embedding(arguments, pays):
     query = graphql_post.build(body={"query": f"{{Get {{Tide({arguments}) {{title}}}}}}"})
 
     assert may_call_vectorizer(query) is pays
+
+
+def test_properties_with_the_names_of_searches_pay_for_no_embedding():
+    query = graphql_post.build(body={"query": '{Get {Car(bm25: {query: "van"}) {hybrid nearCity ask}}}'})
+
+    assert not may_call_vectorizer(query)
 
 
 @pytest.mark.parametrize(
@@ -168,13 +193,13 @@ def test_retries_that_are_off_stay_off(retry):
 class BusyNode(DisguisedLocalMode):
     """Refuses the next `refusals` searches."""
 
-    only_forwards = True
     refusals = 0
+    refused_message = SHED
 
     def script(self, request, send):
         if self.refusals and request.target.endswith(("/Search", "/graphql")):
             self.refusals -= 1
-            return SHED if request.target.endswith("/Search") else BY_GRAPHQL
+            return self.refused_message if request.target.endswith("/Search") else BY_GRAPHQL
         return disguised(send(request))
 
     def filled_client(self, **settings):
@@ -196,8 +221,54 @@ def test_the_error_of_a_refused_message_says_what_to_do():
     client = node.filled_client(query_api="search")
     node.refusals = 100
 
-    with pytest.raises(UnexpectedStatusCodeException, match="the server runs too many searches"):
+    with pytest.raises(UnexpectedStatusCodeException, match="The server runs too many searches"):
         search(client)
+
+
+@pytest.mark.parametrize("refused_message", [SHED, BY_OLDER_LIMITER])
+@pytest.mark.parametrize("query_api", ["auto", "graphql", "search"])
+def test_the_error_of_a_search_that_may_pay_names_the_size_of_the_pool(query_api, refused_message):
+    node = BusyNode()
+    client = node.filled_client(query_api=query_api, raise_graphql_errors=True)
+    node.refusals, node.refused_message = 100, refused_message
+
+    with pytest.raises((UnexpectedStatusCodeException, WeaviateGraphQLError)) as caught:
+        search_by_text(client)
+
+    assert str(caught.value).count("session_pool_maxsize") == 1
+
+
+@pytest.mark.parametrize("query_api", ["auto", "graphql", "search"])
+def test_dict_queries_that_return_errors_log_the_advice_once(query_api, caplog):
+    node = BusyNode()
+    client = node.filled_client(query_api=query_api)
+    node.refusals, node.refused_message = 100, BY_OLDER_LIMITER
+
+    answers = [search_by_text(each) for each in (client, client, client.with_options(timeout=30))]
+
+    assert [each["errors"][0]["message"] for each in answers] == ["429 Too many requests"] * 3
+    assert caplog.text.count("session_pool_maxsize") == 1
+
+
+def test_a_search_that_succeeds_after_a_refusal_logs_no_advice(caplog):
+    node = BusyNode()
+    client = node.filled_client()
+    node.refusals = 2
+
+    assert search(client) == {"data": {"Get": {"Tide": [{"title": "sea"}]}}}
+    assert caplog.messages == []
+
+
+def test_the_rate_limit_of_a_provider_gets_no_advice_on_the_pool(caplog):
+    node = BusyNode()
+    client = node.filled_client(query_api="search", raise_graphql_errors=True)
+    node.refusals = 100
+    node.refused_message = answer(500, {"code": "unknown", "message": "vectorize params: 429 Too many requests"})
+
+    with pytest.raises(WeaviateGraphQLError, match="vectorize params") as caught:
+        search_by_text(client)
+
+    assert "session_pool_maxsize" not in f"{caught.value} {caplog.text}"
 
 
 @pytest.mark.parametrize("query_api", ["auto", "graphql", "search"])
