@@ -135,6 +135,23 @@ def test_a_server_that_can_t_be_trusted_is_refused_with_the_reason(serve, name, 
         get(serve(name), verify, host=host)
 
 
+@pytest.fixture
+def dotted_localhost(monkeypatch):
+    """The host "localhost.", which not every resolver knows."""
+    resolve = socket.getaddrinfo
+    monkeypatch.setattr(socket, "getaddrinfo", lambda _, *rest, **options: resolve("127.0.0.1", *rest, **options))
+    return "localhost."
+
+
+def test_a_host_with_a_final_dot_matches_its_certificate(serve, get, dotted_localhost):
+    assert get(serve(), AUTHORITY, host=dotted_localhost) == [1]
+
+
+def test_a_host_with_a_final_dot_matches_no_other_certificate(serve, get, dotted_localhost):
+    with pytest.raises(WeaviateConnectionError, match="Hostname mismatch"):
+        get(serve("elsewhere"), AUTHORITY, host=dotted_localhost)
+
+
 @pytest.mark.parametrize("name", ["server", "expired", "elsewhere"])
 def test_verify_false_trusts_everybody(serve, name, get):
     assert get(serve(name), verify=False) == [1]
