@@ -1,5 +1,7 @@
 """An import says which stored values and vectors it erases, but only if a stored object shows that."""
 
+import asyncio
+
 import pandas as pd
 import pytest
 
@@ -209,6 +211,88 @@ def test_a_mock_and_a_client_without_repairs_get_no_look_up(is_mock, repairs):
         result = fill(client).batch.import_objects(pd.DataFrame(ROWS), "Book")
 
     assert (result.stored, count_look_ups(server)) == (len(ROWS), 0)
+
+
+# Dicts that were read
+
+
+def queried(client, *additional):
+    query = client.query.get("Book", ["title", "pages"]).with_additional(["id", *additional])
+    return query.do()["data"]["Get"]["Book"]
+
+
+READS = {
+    "iterate": lambda client: client.data_object.iterate("Book"),
+    "list": lambda client: list(client.data_object.iterate("Book")),
+    "export": lambda client: list(client.data_object.export("Book")),
+    "query": queried,
+    "generator": lambda client: (row for row in queried(client)),
+}
+
+
+@pytest.mark.parametrize("read", READS)
+def test_dicts_that_were_read_without_their_vectors_get_one_note(books, caplog, read):
+    rows = READS[read](fill(books.client))
+
+    result = books.client.batch.import_objects(rows, "Book")
+
+    assert result.stored == len(ROWS)
+    assert losses(caplog) == ["the vector"]
+
+
+def test_dicts_of_an_asynchronous_iteration_get_one_note(caplog):
+    async def main():
+        async with weaviate.AsyncClient(":memory:") as client:
+            await client.schema.create_class(BOOK)
+            await client.batch.import_objects(ROWS, "Book", vector=lambda _: [1, 2])
+            return await client.batch.import_objects(client.data_object.iterate("Book"), "Book")
+
+    assert asyncio.run(main()).stored == len(ROWS)
+    assert losses(caplog) == ["the vector"]
+
+
+@pytest.mark.parametrize("read", READS)
+def test_dicts_that_were_read_cost_one_request(client, server, read):
+    rows = list(READS[read](fill(client)))
+    server.requests.clear()
+
+    client.batch.import_objects(iter(rows), "Book")
+
+    assert count_look_ups(server) == 1
+
+
+@pytest.mark.parametrize("read", READS)
+def test_the_advised_update_keeps_the_vectors_of_dicts_that_were_read(client, caplog, read):
+    client.batch.update_objects("Book", READS[read](fill(client)))
+
+    assert [item["vector"] for item in client.data_object.iterate("Book", include=["vector"])] == [[1, 2]] * len(ROWS)
+    assert losses(caplog) == []
+
+
+def test_dicts_that_were_read_with_their_vectors_cost_no_request(client, server, caplog):
+    reads = [queried(fill(client), "vector"), list(client.data_object.iterate("Book", include=["vector"]))]
+    server.requests.clear()
+
+    for rows in reads:
+        client.batch.import_objects(rows, "Book")
+
+    assert (count_look_ups(server), losses(caplog)) == (0, [])
+
+
+@pytest.mark.parametrize("container", [list, iter])
+@pytest.mark.parametrize(
+    "row",
+    [
+        ROWS[0],
+        ROWS[0] | {"creationTimeUnix": 1},
+        ROWS[0] | {"_additional": 7},
+        {"class": "Book", "id": uid(1), "properties": {"title": "Tides"}},
+    ],
+)
+def test_dicts_that_a_program_has_built_cost_no_request(client, server, container, row):
+    result = fill(client).batch.import_objects(container([row]), "Book")
+
+    assert (result.stored, count_look_ups(server)) == (1, 0)
 
 
 # Other keys
