@@ -13,7 +13,7 @@ from tests.support.cassettes import imported_vcr  # noqa: F401 - a fixture
 from tests.support.loopback import Loopback, respond
 from tests.support.paths import ROOT
 
-pytestmark = pytest.mark.large_package
+pytestmark = [pytest.mark.large_package, pytest.mark.each_commit]
 
 KEY = weaviate.AuthApiKey("key")
 REAL, MOCKED = {"hostname": "real"}, {"hostname": "mocked"}

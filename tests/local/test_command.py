@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 pytestmark = pytest.mark.tools
 
 
+@pytest.mark.each_commit
 def test_a_client_can_use_it() -> None:
     with serving() as served, weaviate.Client(served.url) as client:
         client.schema.create_class({"class": "Article"})

@@ -32,6 +32,7 @@ for first in itertools.count(count, 20):
 """
 
 
+@pytest.mark.each_commit
 def test_acknowledged_objects_survive(tmp_path: Path) -> None:
     path = str(tmp_path / "library.db")
     stored = 0

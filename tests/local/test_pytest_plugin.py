@@ -36,6 +36,7 @@ def test_second_is_fresh(weaviate_local):
 """
 
 
+@pytest.mark.each_commit
 def test_each_test_has_an_empty_server(tmp_path: Path) -> None:
     (tmp_path / "test_application.py").write_text(TESTS)
     plugin = ["-p", "weaviate.pytest_plugin", "-p", "anyio.pytest_plugin"]

@@ -46,6 +46,7 @@ def distribution(folder):
     return Distribution.at(next(folder.glob("weaviate_typed*.dist-info")))
 
 
+@pytest.mark.each_commit
 def test_it_has_the_files_of_the_main_wheel_and_none_of_the_official_client(installed, unpacked_wheel):
     def files(folder):
         return {re.sub(r".*\.dist-info/", "", str(file)) for file in distribution(folder).files}
@@ -75,6 +76,7 @@ def test_only_marked_lines_import_the_official_client(installed):
     assert [line for line in imports if not line.endswith("# the official client")] == []
 
 
+@pytest.mark.each_commit
 def test_no_key_of_a_message_or_a_file_is_renamed(installed):
     """A text that is one dotted name must be a module. Anything else may be sent or stored."""
     sources = "".join(path.read_text() for path in (installed / "weaviate_typed").rglob("*.py"))
@@ -101,6 +103,7 @@ def test_other_uses_of_the_word_stay(line):
     assert Renamer()(line) == line
 
 
+@pytest.mark.each_commit
 def test_a_file_opens_under_both_names_without_a_warning(python, tmp_path):
     with weaviate.Client(path=tmp_path / "library.db") as client:
         client.schema.create_class({"class": "Article", "properties": [{"name": "cites", "dataType": ["Article"]}]})
@@ -186,6 +189,7 @@ def test_builds_that_would_be_empty_are_refused(tmp_path, target):
 SWITCH = "import weaviate_typed; weaviate_typed.install_as_weaviate()\n"
 
 
+@pytest.mark.each_commit
 def test_after_the_switch_each_module_exists_once_under_both_names(python):
     program = """
 import importlib.util, sys

@@ -84,6 +84,7 @@ SPELLINGS = {
 
 
 @pytest.mark.parametrize("checker", ["mypy", "basedpyright", "ty", "pyrefly"])
+@pytest.mark.each_commit
 def test_checkers_report_the_same_lines_as_for_the_original(tmp_path: Path, checker: str) -> None:
     schema = tmp_path / "schema.json"
     schema.write_text(json.dumps({"classes": CLASSES}))

@@ -16,6 +16,7 @@ pytestmark = [pytest.mark.large_package, pytest.mark.filterwarnings("ignore::Dep
 
 
 @pytest.mark.since("1.24", usually=["1.24", NEWEST])
+@pytest.mark.each_commit
 def test_a_tenant_s_objects_are_written_and_read_by_tasks(weaviate_server):
     few = {"path": ["number"], "operator": "LessThan", "valueInt": 50}
     with weaviate.Client(weaviate_server.url) as client:

@@ -116,6 +116,7 @@ def test_an_argument_that_is_no_url_gets_advice_and_no_traceback(argument, statu
 
 
 @pytest.mark.not_for("file", "reopened", reason="the README takes a URL or :memory:")
+@pytest.mark.each_commit
 def test_the_readme_prints_what_it_shows(address, capsys):
     for line, code in blocks(ROOT / "README.md"):
         program = "\n".join(code).replace('":memory:"', repr(address))

@@ -25,6 +25,7 @@ pytestmark = pytest.mark.tools
 
 
 @pytest.mark.starts_server("1.39")
+@pytest.mark.each_commit
 def test_data_is_there_after_a_restart(tmp_path: Path, cached_release) -> None:
     release = cached_release("1.39")
     options = servers.options(release, tmp_path)

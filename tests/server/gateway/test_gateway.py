@@ -66,6 +66,7 @@ def library(url: str) -> Iterator[httpx.Client]:
 
 
 @pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.each_commit
 def test_plain_http(library: httpx.Client) -> None:
     nearest = {"query": "{Get {Book(nearVector: {vector: [2, 1]}, limit: 1) {title}}}"}
     count = {"query": "{Aggregate {Book {meta {count}}}}"}

@@ -129,6 +129,7 @@ def test_items_that_an_asyncio_program_did_not_flush_are_logged():
 
 @pytest.mark.tools
 @pytest.mark.parametrize("workers", [1, 3])
+@pytest.mark.each_commit
 def test_queued_items_are_sent_when_the_program_ends(workers):
     with server_of(stored) as server:
         process = python(f"client.batch.configure(20, dynamic=False, num_workers={workers})\nadd(30)", server)

@@ -117,6 +117,7 @@ def test_a_cassette_without_the_look_up_for_computed_fields_plays(vcr, tmp_path)
         assert cassette.all_played
 
 
+@pytest.mark.each_commit
 def test_a_new_cassette_has_the_checks(vcr, tmp_path):
     with server_with_notes("1.35.23", 3) as url, vcr.use_cassette(tmp_path / "new.yaml") as cassette:
         recorded = run("iterate", url)

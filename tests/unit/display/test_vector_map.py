@@ -10,7 +10,7 @@ import pytest
 
 import weaviate
 
-pytestmark = pytest.mark.large_package
+pytestmark = [pytest.mark.large_package, pytest.mark.each_commit]
 
 
 @pytest.fixture

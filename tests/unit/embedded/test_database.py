@@ -66,6 +66,7 @@ def wait_for_the_end_of(pid):
 
 
 @runs_embedded_server
+@pytest.mark.each_commit
 def test_a_client_starts_and_stops_the_server(binary, options):
     with weaviate.Client(embedded_options=options) as client:
         assert client._connection.embedded_db.options is options

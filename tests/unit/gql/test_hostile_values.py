@@ -82,6 +82,7 @@ def outline(query: str):
 @pytest.mark.parametrize("slot", TEXT_SLOTS)
 @given(text=st.text(st.characters(exclude_categories=["Cs"])))
 @settings(max_examples=60)
+@pytest.mark.each_commit
 def test_a_string_stays_a_string(slot, text):
     plain, query = TEXT_SLOTS[slot]("k").build(), TEXT_SLOTS[slot](text).build()
 

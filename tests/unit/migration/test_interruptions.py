@@ -43,7 +43,7 @@ def crash_from(scene, number):
 
 @pytest.mark.exhaustive
 @each_way
-@pytest.mark.parametrize("tenant", [None, "a"])
+@pytest.mark.parametrize("tenant", [pytest.param(None, marks=pytest.mark.each_commit), "a"])
 def test_the_next_run_completes_after_a_crash_at_any_write(way, tenant):
     for scene, number in scenes(way, tenant):
         crash_from(scene, number)
