@@ -1,0 +1,94 @@
+"""Programs that follow the manual's advice on uuids and copies get the right result, and others get what it warns of."""
+
+import copy
+import importlib
+import re
+
+import pytest
+
+import weaviate
+from tests.support.pages import LIBRARY_SCHEMA, blocks, provide_library, serve_with_stand_ins
+from tests.support.paths import ROOT
+from weaviate.classes import with_class_name
+from weaviate.util import generate_uuid5
+
+
+@pytest.fixture
+def library(tmp_path, monkeypatch):
+    provide_library(tmp_path, monkeypatch)
+    return importlib.import_module("library")
+
+
+@pytest.fixture
+def url():
+    with serve_with_stand_ins() as server:
+        yield server.url
+
+
+@pytest.fixture
+def client(url):
+    with weaviate.Client(url) as client:
+        client.schema.create(str(LIBRARY_SCHEMA))
+        yield client
+
+
+def example(page, words):
+    """Return the code of the one example of a page that has these words."""
+    [code] = [text for _, lines in blocks(ROOT / "docs" / page) if words in (text := "\n".join(lines))]
+    return code
+
+
+def titles(client):
+    return sorted(item["properties"]["title"] for item in client.data_object.iterate("Article"))
+
+
+def vectors(client, tenant):
+    return [item.get("vector") for item in client.data_object.iterate("Note", tenant=tenant, include=["vector"])]
+
+
+def test_the_advised_copy_for_another_tenant_has_the_vector(client, url, library):
+    names = {}
+
+    exec(example("reference/object-rules.md", "copy.copy(note)").replace("http://localhost:8080", url), names)
+
+    assert vectors(client, "anna") == vectors(client, "ben") == [[0.5, 1.5]]
+    with names["client"] as of_page:
+        of_page.data_object.delete(names["note"])
+    assert (vectors(client, "anna"), vectors(client, "ben")) == ([], [[0.5, 1.5]])
+
+
+def test_a_copy_by_create_lacks_the_vector(client, library):
+    client.schema.add_class_tenants("Note", ["anna", "ben"])
+    client.data_object.create(library.Note(text="Buy bread"), vector=[0.5, 1.5], tenant="anna")
+    [note] = client.data_object.iterate(library.Note, tenant="anna", include=["vector"])
+
+    client.data_object.create(copy.copy(note), tenant="ben")
+
+    assert vectors(client, "ben") == [None]
+
+
+def test_the_advised_key_keeps_the_rows_of_both_sources_and_a_repeated_import_adds_none(client, library):
+    for _ in range(2):
+        exec(example("guides/batch.md", "def import_source"), {"client": client, "Article": library.Article})
+
+    assert titles(client) == ["Coral", "Kelp"]
+
+
+def test_a_plain_id_lets_the_second_source_replace_the_first(client):
+    for title in "Kelp", "Coral":
+        client.batch.import_objects([{"id": 0, "title": title}], "Article")
+
+    assert titles(client) == ["Coral"]
+
+
+@pytest.mark.parametrize("name", ["Project_42", "users_notes"])
+def test_the_advised_uuid_finds_an_imported_key_under_a_name_from_run_time(client, library, name):
+    [advice] = re.findall(r"`(generate_uuid5\(key, .*?)`", (ROOT / "docs/guides/typed-classes.md").read_text())
+    project = with_class_name(library.Passage, name)
+    client.schema.ensure(project)
+    client.batch.import_objects([project(text="Eels migrate", topic="eels")], project, uuid=library.Passage.topic)
+
+    uuid = eval(advice, {"generate_uuid5": generate_uuid5, "key": "eels", "Project": project})
+
+    assert client.data_object.get_by_id(uuid, class_name=project).text == "Eels migrate"
+    assert (uuid == generate_uuid5("eels", name)) is name[0].isupper()
