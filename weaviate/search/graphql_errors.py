@@ -103,7 +103,8 @@ def name_errors(document: DocumentNode, schema: GraphQLSchema | None) -> list[Js
     errors = validate(schema, document, _RULES)
     if errors and document.definitions[0].loc is None:
         errors = validate(schema, parse_document(print_node(document)), _RULES)
-    return [{"path": None, **error.formatted} for error in errors if f"'{ALL_PROPERTIES}'" not in error.message]
+    mistakes = [error for error in errors if f"'{ALL_PROPERTIES}'" not in error.message]  # no schema has that field
+    return [{"path": None, **error.formatted} for error in mistakes]
 
 
 _UNKNOWN_CLASS = re.compile(

@@ -7,13 +7,15 @@ from dataclasses import dataclass
 import pytest
 
 from tests.support.definitions import prop, uid
+from tests.support.local_mode import IN_PROCESS
+from tests.support.servers import WITHOUT_GRAPHQL
 from weaviate import Config, Embed
 from weaviate import classes as wv
 from weaviate.classes import all_of, any_of, extra_properties, with_class_name, with_extra_properties
+from weaviate.connect.async_http import AsyncHttpTransport
+from weaviate.connect.http import HttpTransport
 from weaviate.exceptions import BatchError, QueryValueError, WeaviateGraphQLError
 from weaviate.warnings import WeaviateWarning
-
-pytestmark = pytest.mark.since("1.35")
 
 
 class _DetailsProperties(wv.Properties):
@@ -58,8 +60,8 @@ RICH = {
     "lines": {"first": 1, "Up": "x", "deep": {"numbers": [1, 2.5]}},
     "parts": [{"a": 1}, {"b": "x", "c": [{"d": True}]}],
     "milliseconds": 1798908283201,
-    "sizes": [1, 2**40],
-    "file": {"size": 2**41, "kind": "pdf"},
+    "sizes": [1, 2**30],
+    "file": {"size": 2**30, "kind": "pdf"},
 }
 SPARSE = {"lines": {"last": 2}, "file": {"kind": "txt"}, "milliseconds": 3}
 INTS = [
@@ -146,6 +148,42 @@ def test_each_query_returns_what_get_by_id_does(reader, filled, name):
         assert {str(hit.uuid): extra_properties(hit) for hit in hits} == expected
         assert {hit.text: hit.word_count for hit in hits} == {"sea one": 2**35, "sea": None, "eel": None}
         assert sorted(rows, key=lambda row: -len(row)) == by_name
+
+
+@pytest.mark.not_for(*IN_PROCESS, WITHOUT_GRAPHQL, "http_without_graphql", reason="needs a client with GraphQL")
+def test_graphql_loses_a_large_int_only_in_a_list_or_a_nested_object(connect, filled):
+    client = connect(additional_config=Config(query_api="graphql"))
+    values = {"milliseconds": 2**40, "sizes": [1, 2**40], "file": {"size": 2**40, "kind": "pdf"}}
+    client.data_object.update(with_extra_properties(filled(), values), filled, uid(3))
+
+    hit = client.query.get(filled).with_all_properties().with_bm25("eel").first()
+
+    assert extra_properties(hit) == {"milliseconds": 2**40, "sizes": [1, None], "file": {"kind": "pdf"}}
+    assert extra_properties(stored(client, filled, 3)) == values
+
+
+@pytest.mark.not_for(*IN_PROCESS, reason="counts the requests to a URL")
+def test_a_query_takes_one_request_as_a_message_and_two_over_graphql(client, chunks, back_end, monkeypatch):
+    client.data_object.create(with_extra_properties(chunks(text="sea", word_count=1), {"page": 3}), chunks)
+    query = client.query.get(chunks).with_all_properties().with_bm25("sea")
+    query.do()
+    client.data_object.create(with_extra_properties(chunks(text="sea", word_count=2), {"fresh": True}), chunks)
+    requests = []
+    for transport in HttpTransport, AsyncHttpTransport:
+        monkeypatch.setattr(transport, "send", recording(transport.send, requests))
+
+    hits = query.do()
+
+    assert {hit.word_count: extra_properties(hit) for hit in hits} == {1: {"page": 3}, 2: {"fresh": True}}
+    assert len(requests) == (1 if back_end.version >= "1.39" else 2), [each.target for each in requests]
+
+
+def recording(send, requests):
+    def record_and_send(transport, request, deadline):
+        requests.append(request)
+        return send(transport, request, deadline)
+
+    return record_and_send
 
 
 def test_a_result_has_the_declared_properties_but_no_blob(reader, filled):
