@@ -335,6 +335,10 @@ class ColumnVector:
         return cast("list[float]", self._floats.tolist())
 
 
+EXTRA_KEYS_ADVICE = "For keys that your users choose, write weaviate.classes.with_extra_properties(obj, values)"
+"""The advice of every message about a write with a key that a typed class lacks."""
+
+
 class ExtraRow(dict[str, Any]):
     """The result of `with_extra_properties`: the properties of a write, and what a dict can't say about them.
 
@@ -346,8 +350,10 @@ class ExtraRow(dict[str, Any]):
     uuid: str | None = None
     tenant: str | None = None
 
-    def check_class(self, name: str) -> None:
-        """Raise `ValueError` if a write names another class than that of the typed object."""
+    def check_class(self, name: str | None) -> None:
+        """Raise `TypeError` if a write names no class, and `ValueError` if it is not the class of the typed object."""
+        if name is None:
+            raise TypeError(f"a row of with_extra_properties is a dict, so pass {self.class_name} as its class")
         if name != self.class_name:
             raise ValueError(
                 f"the row is of class {self.class_name}, not {name}: pass {self.class_name} as the class, or give "
@@ -355,18 +361,20 @@ class ExtraRow(dict[str, Any]):
             )
 
 
-def without_nulls(properties: JsonObject, phones: Iterable[str] = ()) -> JsonObject:
-    """Return the properties of a query's row as the REST API has them: without None, also inside nested objects.
+def without_nulls(properties: JsonObject, phone_numbers: Iterable[str] = ()) -> JsonObject:
+    """Return the properties of a query's row as the REST API has them: sorted, and without None at any depth.
 
-    The phone numbers, whose names are `phones`, also lose their other empty fields.
+    The properties that `phone_numbers` names also lose their other empty fields.
     """
-    values: JsonObject = _without_nulls(properties)
-    for name in values.keys() & phones:
+    values = {name: _without_nested_nulls(value) for name, value in sorted(properties.items()) if value is not None}
+    for name in values.keys() & phone_numbers:
         values[name] = {key: value for key, value in values[name].items() if value}
     return values
 
 
-def _without_nulls(value: Any) -> Any:
+def _without_nested_nulls(value: Any) -> Any:
     if is_object(value):
-        return {key: _without_nulls(item) for key, item in sorted(value.items()) if item is not None}
-    return [_without_nulls(item) for item in value] if is_list(value) and value and is_object(value[0]) else value
+        return without_nulls(value)
+    if is_list(value) and value and is_object(value[0]):
+        return [_without_nested_nulls(item) for item in value]
+    return value

@@ -14,7 +14,7 @@ from weaviate.classes.record import Model, knows_uuid, payload_of, properties_of
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
 _RESERVED = frozenset({"_additional", "_creationtimeunix", "_id", "_lastupdatetimeunix", "id", "vector", "vectors"})
 """The names, in lowercase, that mean something else to the server, to filters or to imports."""
@@ -55,22 +55,14 @@ def with_extra_properties(obj: Model, values: Mapping[str, Any]) -> dict[str, An
     * a list of dicts with the key "beacon", which the server would take for cross-references.
     """
     _check_object(obj)
-    kind = type(obj)
+    _check_new(obj)
     if not is_mapping(values):
         raise TypeError(f"values must be a dict, {type(values).__name__} was given")
-    if obj._origin.was_read:  # as a dict, it would lose its vectors in a replace, and undo newer writes in an update
-        name = kind.__name__
-        raise ValueError(
-            f"this {name} was read from the server, and with_extra_properties takes only a new object. To change some "
-            f"values and keep the others, call update(with_extra_properties({name}(), changes), {name}, uuid)"
-        )
-    extra = _with_stored_names(values, kind)
-    for key, value in extra.items():
-        if is_list_or_tuple(value) and any(is_mapping(item) and "beacon" in item for item in value):
-            raise ValueError(
-                f"the list {key!r} has a dict with the key 'beacon', which the server takes for a cross-reference: "
-                "rename that key, or declare the cross-reference in the class"
-            )
+    kind = type(obj)
+    _check_keys(values, kind)
+    for key, value in values.items():
+        _check_value(key, value)
+    extra = {property_name_of(key): value for key, value in values.items()}
     row = ExtraRow(payload_of(obj) | extra)
     row.class_name = kind.__collection__
     row.extra_names = frozenset(extra)
@@ -84,21 +76,44 @@ def _check_object(obj: object) -> None:
         raise TypeError(f"obj must be an object of a typed class, {obj!r:.80} was given")
 
 
-def _with_stored_names(values: Mapping[Any, Any], kind: type[Model]) -> dict[str, Any]:
-    """Return `values` under the names that the server stores. A class can't have two names that differ only in case."""
-    taken = {
-        spelling.lower(): f"the property {kind.__name__}.{item.attribute}: set it on the object, or rename the key"
-        for item in properties_of(kind).values()
-        for spelling in (item.name, item.attribute)
-    }
-    for key in values:
+def _check_new(obj: Model) -> None:
+    """Refuse an object that was read. As a dict, it would lose its vectors in a replace, and undo newer writes."""
+    if obj._origin.was_read:
+        name = type(obj).__name__
+        raise ValueError(
+            f"this {name} was read from the server, and with_extra_properties takes only a new object. To change some "
+            f"values and keep the others, call update(with_extra_properties({name}(), changes), {name}, uuid)"
+        )
+
+
+def _check_keys(keys: Iterable[object], kind: type[Model]) -> None:
+    """Refuse a key that can't be a property of its own. A class can't have two names that differ only in case."""
+    declared: dict[str, str] = {}
+    for item in properties_of(kind).values():
+        declared[item.name.lower()] = item.attribute
+        declared[item.attribute.lower()] = item.attribute
+    earlier: dict[str, str] = {}
+    for key in keys:
         if not (isinstance(key, str) and PROPERTY_NAME.fullmatch(key)):
             raise ValueError(
                 f"the key {key!r} is no valid property name: use a letter or _, then letters, digits and _"
             )
-        if key.lower() in taken:
-            raise ValueError(f"the key {key!r} collides with {taken[key.lower()]}")
-        if key.lower() in _RESERVED or key.startswith("__"):
+        lowercase = key.lower()
+        if lowercase in declared:
+            raise ValueError(
+                f"the key {key!r} collides with the property {kind.__name__}.{declared[lowercase]}: set it on the "
+                "object, or rename the key"
+            )
+        if lowercase in earlier:
+            raise ValueError(f"the key {key!r} collides with the key {earlier[lowercase]!r}: leave one out")
+        if lowercase in _RESERVED or key.startswith("__"):
             raise ValueError(f"the key {key!r} is reserved: rename it")
-        taken[key.lower()] = f"the key {key!r}: leave one out"
-    return {property_name_of(key): value for key, value in values.items()}
+        earlier[lowercase] = key
+
+
+def _check_value(key: str, value: object) -> None:
+    if is_list_or_tuple(value) and any(is_mapping(item) and "beacon" in item for item in value):
+        raise ValueError(
+            f"the list {key!r} has a dict with the key 'beacon', which the server takes for a cross-reference: "
+            "rename that key, or declare the cross-reference in the class"
+        )

@@ -6,7 +6,6 @@ from functools import reduce
 from typing import TYPE_CHECKING, Any, Generic, NoReturn, TypeVar
 
 from weaviate.classes.property_paths import R
-from weaviate.exceptions import QueryValueError
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
@@ -69,12 +68,12 @@ class Condition(Generic[R, Kind_co]):
     def __rand__(self, other: AnyDict) -> Condition[R, Kind_co]:
         if not is_mapping(other):
             return NotImplemented
-        return _of_dict(other)._join("And", self)
+        return _from_dict(other) & self
 
     def __ror__(self, other: AnyDict) -> Condition[R, Kind_co]:
         if not is_mapping(other):
             return NotImplemented
-        return _of_dict(other)._join("Or", self)
+        return _from_dict(other) | self
 
     def __invert__(self) -> Condition[R, Kind_co]:
         """Negate the filter. Servers before 1.33 reject negated filters."""
@@ -90,26 +89,29 @@ class Condition(Generic[R, Kind_co]):
         if not isinstance(other, Condition):
             if not is_mapping(other):
                 return NotImplemented  # type: ignore[no-any-return]
-            other = _of_dict(other)
-        operands = [
-            operand
-            for side in (self.content, other.content)
-            for operand in (side["operands"] if side["operator"] == operator else (side,))
-        ]
+            other = _from_dict(other)
+        operands = [*_operands(self.content, operator), *_operands(other.content, operator)]
         return Condition({"operator": operator, "operands": operands})
 
 
-def _of_dict(where: AnyDict) -> Condition[Any, Any]:
-    """Wrap a filter dict, because `|` would merge two dicts into one filter. The query checks the rest of the dict."""
-    if "operator" not in where or (where["operator"] in {"And", "Or"} and not where.get("operands")):
-        raise QueryValueError(f"a filter needs the key 'operator', and And and Or need operands: {where!r:.200}")
+def _operands(where: dict[str, Any], operator: str) -> list[Any]:
+    """Return the operands of a filter that has this operator, or else the filter itself.
+
+    A dict without operands stays whole, so that the query rejects it.
+    """
+    if where.get("operator") == operator and where.get("operands"):
+        return list(where["operands"])
+    return [where]
+
+
+def _from_dict(where: AnyDict) -> Condition[Any, Any]:
+    """Wrap a filter dict, because `|` would merge two dicts into one filter."""
     return Condition(dict(where))
 
 
 def _conditions(filters: Iterable[Any]) -> list[Condition[Any, Any]]:
     """Return the filters that are not None, with each dict as a `Condition`."""
-    given = [each for each in filters if each is not None]
-    return [_of_dict(each) if each.__class__ is not Condition and is_mapping(each) else each for each in given]
+    return [_from_dict(each) if is_mapping(each) else each for each in filters if each is not None]
 
 
 def all_of(conditions: Iterable[Condition[R, Kind] | AnyDict | None]) -> Condition[R, Kind] | None:

@@ -1,4 +1,4 @@
-"""The keys that `with_extra_properties` refuses, twin keys in typed writes, and joins with filter dicts."""
+"""Keys that users choose: which are refused, twin keys, joins with filter dicts, and the messages for wrong guesses."""
 
 import pytest
 
@@ -7,7 +7,8 @@ from tests.support.stand_ins import UUID
 from tests.typing import typed_library
 from tests.typing.typed_library import Article, Author
 from weaviate.classes import any_of, extra_properties, with_extra_properties
-from weaviate.exceptions import QueryValueError
+from weaviate.exceptions import QueryKeyError, QueryValueError, WeaviateQueryError
+from weaviate.warnings import WeaviateWarning
 
 
 @pytest.fixture
@@ -69,7 +70,62 @@ def test_twin_keys_are_refused_unless_their_values_are_equal_or_one_is_none(clie
         client.data_object.create({"Title": first, "title": second}, Article)
 
 
-@pytest.mark.parametrize("where", [{"path": ["title"]}, {"operator": "Or", "operands": []}])
-def test_a_join_does_not_hide_an_incomplete_dict(where):
-    with pytest.raises(QueryValueError, match="operator"):
-        any_of([Article.word_count > 1, where])
+@pytest.mark.parametrize("others", [[], [Article.word_count > 1]], ids=["alone", "joined"])
+@pytest.mark.parametrize(
+    ("where", "error", "message"),
+    [
+        ({"path": ["title"]}, QueryKeyError, "needs the key 'operator'"),
+        ({"operator": "Or", "operands": []}, QueryValueError, "Or needs at least one filter"),
+    ],
+)
+def test_a_join_does_not_hide_an_incomplete_dict(client, others, where, error, message):
+    joined = any_of([*others, where])
+
+    with pytest.raises(error, match=message):
+        client.query.get(Article).with_where(joined)
+    with pytest.raises(error, match=message):
+        client.batch.delete_objects(Article, joined)
+
+
+ROW = {"title": "Tides", "topic": "sea"}
+WRONG_GUESSES = {
+    "a keyword": (lambda _: Article(topic="sea"), "with_extra_properties"),
+    "a dict in a write": (lambda client: client.data_object.create(ROW, Article), "with_extra_properties"),
+    "a dict in an import": (lambda client: client.batch.import_objects([ROW], Article), "with_extra_properties"),
+    "a dict in an update": (
+        lambda client: client.batch.update_objects(Article, ROW, all_objects=True),
+        "with_extra_properties",
+    ),
+    "a row without its class": (
+        lambda client: client.data_object.create(with_extra_properties(Article(), {"topic": "sea"})),
+        "pass Article as its class",
+    ),
+    "a name in a selection": (lambda client: client.query.get(Article, [Article, "topic"]), "with_all_properties"),
+    "no selection": (lambda client: client.query.get("Article").do(), "with_all_properties"),
+    "a star": (lambda client: client.query.get("Article", ["*"]), "with_all_properties"),
+    "into a dict": (lambda client: client.query.get(Article).into(dict), "with_all_properties"),
+    "a comparison that is no filter": (lambda client: client.query.get(Article).with_where(False), "needs a dict"),
+}
+
+
+@pytest.mark.parametrize("validation", [{}, {"validation": "schema"}], ids=["default", "schema"])
+@pytest.mark.parametrize(("guess", "right_call"), WRONG_GUESSES.values(), ids=WRONG_GUESSES)
+def test_the_message_for_a_wrong_guess_names_the_right_call(guess, right_call, validation):
+    with weaviate.Client(":memory:", additional_config=weaviate.Config(**validation)) as client:
+        client.schema.ensure(typed_library)
+
+        with pytest.raises((TypeError, ValueError, WeaviateQueryError, WeaviateWarning), match=right_call):
+            guess(client)
+
+
+def test_an_import_stores_each_value_of_a_list_that_its_generator_reuses(client):
+    def rows():
+        sizes = []
+        for number in range(3):
+            sizes[:] = [number]
+            yield with_extra_properties(Article(word_count=number), {"sizes": sizes})
+
+    client.batch.import_objects(rows(), Article)
+
+    stored = {each.word_count: extra_properties(each) for each in client.data_object.iterate(Article)}
+    assert stored == {number: {"sizes": [number]} for number in range(3)}
