@@ -166,4 +166,6 @@ def _rich_progress(*, wanted: bool | None) -> Any:
         progress.MofNCompleteColumn(),
         progress.TimeElapsedColumn(),
     )
-    return progress.Progress(*columns, console=console.Console(stderr=True))
+    # rich would send what the program prints to the bar's terminal, even if the user has redirected stdout to a file.
+    prints_to_terminal = hasattr(sys.stdout, "isatty") and sys.stdout.isatty()
+    return progress.Progress(*columns, console=console.Console(stderr=True), redirect_stdout=prints_to_terminal)

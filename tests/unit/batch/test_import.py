@@ -200,6 +200,21 @@ def test_progress_counts_the_rows(batch, capsys):
     assert "7/7" in capsys.readouterr().err
 
 
+def test_a_progress_bar_leaves_redirected_output_in_its_file(monkeypatch, batch):
+    monkeypatch.setattr(sys, "stderr", Terminal())
+    monkeypatch.setattr(sys, "stdout", io.StringIO())
+
+    def rows():
+        for n in range(3000):  # the first rows are read before the bar appears
+            print(n)
+            yield {"n": n}
+
+    batch.import_objects(rows(), "Book")
+
+    assert "Importing Book" in sys.stderr.getvalue()
+    assert len(sys.stdout.getvalue().split()) == 3000
+
+
 def test_progress_needs_rich(monkeypatch, batch):
     monkeypatch.setitem(sys.modules, "rich", None)
     monkeypatch.setattr(sys, "stderr", Terminal())
