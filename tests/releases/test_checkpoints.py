@@ -161,15 +161,15 @@ def objects(client, name="Article", tenant=None):
 @pytest.mark.parametrize(
     ("fixture", "least"),
     [
-        ("interrupted", 50),
-        ("in_format_2", 25),
+        pytest.param("interrupted", 50, marks=pytest.mark.each_commit),
+        pytest.param("in_format_2", 25, marks=pytest.mark.each_commit),
         ("of_0_7_0", 50),
         ("of_0_8_0", 50),
         ("of_0_9_0", 50),
         ("of_0_13_0", 25),
         ("of_0_17_0", 35),
         ("of_0_18_0", 35),
-        ("of_0_19_0", 35),
+        pytest.param("of_0_19_0", 35, marks=pytest.mark.each_commit),
     ],
 )
 def test_every_checkpoint_continues(fixture, least, request, tmp_path):
