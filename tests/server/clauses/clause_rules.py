@@ -10,8 +10,10 @@ from functools import partial
 import pytest
 
 from tests.server.clauses.clause_table import GROUPS, VECTOR_SEARCHES, cosine_distance
+from tests.server.clauses.offers import SERVER_NAMES
 from tests.server.combinations.workbench import check
 from tests.support.real_values import LARGE_INTS, escaped
+from weaviate.classes import extra_properties
 
 SECOND_SEARCH_ERRORS = ["the query already has", "only one search", "use with_hybrid", "give one of them"]
 
@@ -82,6 +84,8 @@ def allowed_errors(draft):
         yield "mmr needs a vector search"
     if draft.group and not draft.searches:
         yield "groupBy needs a search"
+    if draft.group and draft.has("with_all_properties"):
+        yield "with_all_properties() can't be combined with groupBy"
 
 
 def is_plain_cursor(draft):
@@ -302,6 +306,13 @@ def check_values(shelf, items, names, *, is_grouped=False):
                 assert item.serial in (offer.serial, None), f"another serial: {item.serial}"
             else:
                 check(name, getattr(item, name), getattr(offer, name))
+
+
+def check_all_properties(shelf, items):
+    """Check that typed objects have all plain properties, whatever else the query selects, and the undeclared ones."""
+    check_values(shelf, items, SERVER_NAMES)
+    for item in items:
+        check("undeclared values", extra_properties(item), shelf.offers[item.uuid].extra)
 
 
 def check_additional_values(draft, items):

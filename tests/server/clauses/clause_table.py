@@ -24,6 +24,7 @@ GET_CLAUSES = [
     "with_additional",
     "with_after",
     "with_alias",
+    "with_all_properties",
     "with_autocut",
     "with_boost",
     "with_consistency_level",
@@ -287,6 +288,9 @@ class Draft:
         self._add("with_group_by", [self._any_spelling(self.group)], GROUPS, 2, plain=[["topicName"], GROUPS, 2])
 
     # Other values in the rows
+
+    def with_all_properties(self):
+        self._add("with_all_properties")
 
     def with_additional(self):
         if self.draw.random() < 0.5:

@@ -13,8 +13,9 @@ from tests.search import modules
 from tests.support.blocking_facade import blocking_client
 from tests.support.definitions import prop, typed
 from tests.support.expiring_classes import NO_CLEAN_UP
-from tests.support.real_values import DATES, ESCAPED_TEXTS, INTS, NUMBERS, UNESCAPED_TEXTS, is_missorted
+from tests.support.real_values import DATES, ESCAPED_TEXTS, INTS, NUMBERS, UNESCAPED_TEXTS, in_turn, is_missorted
 from tests.support.tools import generated_module
+from weaviate.classes import with_extra_properties
 from weaviate.local import serve
 
 SIZE = 30
@@ -77,6 +78,13 @@ class Offer:
     seller: str
     vectors: dict
     """The vectors by name. An unnamed vector has the key None."""
+
+    @property
+    def extra(self):
+        """The stored values that the typed class does not declare. A third of the objects have none."""
+        if self.stock % 3 == 0:
+            return {}
+        return {"source": in_turn(ESCAPED_TEXTS, self.stock), "place": {"page": self.stock}}
 
 
 @dataclass
@@ -215,4 +223,5 @@ def store(client, shelf, offer):
     values = {name: getattr(offer, name) for name in SERVER_NAMES}
     item = shelf.model(**values, sold_by=[shelf.seller_model.ref(SELLERS[offer.seller])])
     vector = offer.vectors if shelf.tenant else offer.vectors[None]
-    client.data_object.create(item, uuid=offer.uuid, vector=vector, tenant=shelf.tenant)
+    row = with_extra_properties(item, offer.extra)
+    client.data_object.create(row, shelf.model, uuid=offer.uuid, vector=vector, tenant=shelf.tenant)

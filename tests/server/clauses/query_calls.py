@@ -138,6 +138,8 @@ class GetTrial(Trial):
             yield "count()"
         if call.startswith("into") and self.draft.group and not self.draft.searches:
             yield "uuid is required"  # the server's rows are empty
+        if call.startswith("into") and self.draft.has("with_all_properties"):
+            yield "can't be combined with with_all_properties()"
         if self.draft.has("with_consistency_level"):
             yield "consistencyLevel"  # GraphQL has it only for classes with replicas
 
@@ -160,6 +162,8 @@ class GetTrial(Trial):
     def check_objects(self, items):
         self.check_results(items, self.selected_names)
         rules.check_additional_values(self.draft, items)
+        if self.draft.has("with_all_properties"):
+            rules.check_all_properties(self.shelf, items)
 
     def do(self):
         self.check_objects(self.query().do())
@@ -209,7 +213,8 @@ class GetTrial(Trial):
         self.check_objects(self.query(moved + kept).do())
 
     def dicts(self):
-        query = self.client.query.get(self.shelf.name, ["title"]).with_additional("id")
+        has_all_properties = self.draft.has("with_all_properties")
+        query = self.client.query.get(self.shelf.name, None if has_all_properties else ["title"]).with_additional("id")
         for clause in self.draft.clauses:
             query = getattr(query, clause.method)(*clause.plain, **clause.keywords)
         if self.draft.group:
@@ -219,6 +224,9 @@ class GetTrial(Trial):
         if self.draft.group:
             rows = [row["_additional"]["group"]["hits"][0] for row in rows]
         self.check_uuids(UUID(row["_additional"]["id"]) for row in rows)
+        for row in rows if has_all_properties else ():
+            undeclared = {name: row[name] for name in row.keys() - {"_additional", *SERVER_NAMES.values()}}
+            check("undeclared values", undeclared, self.shelf.offers[UUID(row["_additional"]["id"])].extra)
 
 
 class AggregateTrial(Trial):

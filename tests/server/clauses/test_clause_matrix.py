@@ -15,8 +15,8 @@ from weaviate.classes import TypedAggregate, TypedGet
 
 SEED = 2
 SEND_NOTHING = {"ast", "build", "check_tenant", "field", "rows"}
-NOT_COVERED = {"with_all_properties", "with_ask"}
-"""The first is in `test_extra_properties.py`. The second needs a module for which the tests have no stand-in."""
+NOT_COVERED = {"with_ask"}
+"""It needs a question-answering module, for which the tests have no stand-in."""
 
 
 @pytest.mark.parametrize(("builder", "kind"), [(TypedGet, GetTrial), (TypedAggregate, AggregateTrial)])

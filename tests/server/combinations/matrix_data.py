@@ -13,6 +13,7 @@ import pydantic
 from tests.server.text_model import MODULE, vector_of
 from tests.support.definitions import typed
 from tests.support.real_values import TEXTS, in_turn
+from weaviate.classes import with_extra_properties
 from weaviate.util import generate_uuid5
 
 _OWN = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
@@ -36,6 +37,9 @@ def stored_definition(shape, name):
     """Return a class as the server has it, with a cross-reference to itself."""
     return _SHAPES[shape] | {"class": name, "properties": [*_PROPERTIES, *typed(links=name)]}
 
+
+EXTRA_KEY = "remark"
+"""The property that the server's classes have beyond the generated module. Only an "extra row" writes it."""
 
 CLASSES = {
     **{name: stored_definition(name, name) for name in _SHAPES},
@@ -99,6 +103,8 @@ class Data:
         values = {"title": f"{in_turn(self.texts, number)} {number}", "note": "n/a"}
         if "column" in self.cell.vector:
             values["embedding"] = [number + 1.0, 2.0]
+        if self.cell.container == "extra row":
+            values[EXTRA_KEY] = in_turn(self.texts, number + 1)
         if self.cell.option == "drop Python name":
             values["word_count"] = 77
         return values
@@ -181,6 +187,9 @@ def new_object(container, model, row):
     """Return a dict in its container. The rows of a table stay dicts."""
     if container == "typed new":
         return model(**row)
+    if container == "extra row":
+        declared = {name: value for name, value in row.items() if name != EXTRA_KEY}
+        return with_extra_properties(model(**declared), {EXTRA_KEY: row[EXTRA_KEY]})
     if container.startswith(("pydantic", "dataclass")):
         return _own_class(container, tuple(row))(**row)
     return row

@@ -10,6 +10,7 @@ import weaviate
 from tests.server.combinations import matrix_rules as rules
 from tests.server.combinations.matrix_data import (
     CLASSES,
+    EXTRA_KEY,
     Data,
     as_argument,
     edit,
@@ -20,6 +21,7 @@ from tests.server.combinations.matrix_data import (
 )
 from tests.server.combinations.matrix_table import TABLE
 from tests.server.combinations.workbench import check, messages
+from tests.support.definitions import prop
 from weaviate.classes import with_class_name
 
 _LEVEL_IN_MESSAGES = {"BatchObjects": b"\x10\x03", "BatchReferences": b"\x10\x03", "BatchDelete": b"\x28\x03"}
@@ -75,6 +77,7 @@ class Scene(Data):
         if not contents:
             self.admin.schema.delete_class(name)
             self.admin.schema.create_class(stored_definition(self.shape, name))
+            self.admin.schema.property.create(name, prop(EXTRA_KEY, "text"))
             if self.tenant:
                 self.admin.schema.add_class_tenants(name, self.tenants)
         for tenant, wanted in objects.items():
@@ -111,7 +114,7 @@ class Scene(Data):
         if has_key:
             row["sku"] = f"k{number}"
         if has_key and cell.uuid in {"own", "id", "value over own"}:
-            name = "uuid" if cell.container in {"typed new", "pydantic with uuid"} else "id"
+            name = "uuid" if cell.container in {"typed new", "pydantic with uuid", "extra row"} else "id"
             row[name] = self.uuid(3) if cell.uuid == "value over own" else uuid
         if "field" in cell.vector:
             row["vector"] = self.new_vectors(number)[""] if cell.vector == "field" else [9.0, 9.0]
@@ -182,7 +185,8 @@ class Scene(Data):
             self.matrix.contents[twin] = self.stored(twin)
             check(f"objects of {twin}", self.matrix.contents[twin], self.old_objects(twin))
         names = [each["name"] for each in self.admin.schema.get(self.class_name)["properties"]]
-        check("properties of the class", names, [each["name"] for each in CLASSES[self.shape]["properties"]])
+        declared = [each["name"] for each in CLASSES[self.shape]["properties"]]
+        check("properties of the class", names, [*declared, EXTRA_KEY])
         found = self.matrix.contents[self.class_name] = self.stored(self.class_name)
         expected = dict(self.before)
         if not self.cell.is_dry:

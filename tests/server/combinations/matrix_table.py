@@ -11,10 +11,13 @@ from typing import NamedTuple
 READ_TYPED = ["typed by id", "typed from query", "typed from iterate", "typed from export"]
 READ_DICTS = ["dict from iterate", "dict from query"]
 TYPED = ["typed new", *READ_TYPED]
-OBJECTS = ["dict", *TYPED, "pydantic", "pydantic with uuid"]
+OBJECTS = ["dict", *TYPED, "pydantic", "pydantic with uuid", "extra row"]
 TABLES = ["dataframe", "arrow", "jsonl", "csv", "parquet"]
 ROWS = [*OBJECTS, *READ_DICTS, "dataclass", *TABLES]
-ONE_OF_EACH_KIND = ["dict", "dict from iterate", "typed new", "typed from iterate", "pydantic with uuid", "parquet"]
+ONE_OF_EACH_KIND = [
+    *("dict", "dict from iterate", "typed new", "typed from iterate"),
+    *("pydantic with uuid", "extra row", "parquet"),
+]
 
 
 class Cell(NamedTuple):
@@ -163,7 +166,7 @@ def is_possible(cell):
         or (cell.tenant == "read from another" and not cell.was_read)
         or (cell.level == "attribute" and cell.client == "asyncio")  # its blocking facade passes on no assignment
         or (cell.is_stream and cell.container in TABLES)
-        or ("field" in cell.vector and (cell.was_read or cell.is_typed))
+        or ("field" in cell.vector and (cell.was_read or cell.is_typed or cell.container == "extra row"))
         or (cell.container == "pydantic with uuid" and (cell.class_as == "name" or cell.uuid == "id"))
         or (cell.uuid == "id" and cell.was_read and cell.container != "dict from iterate")  # these have no key `id`
         or (cell.option == "drop Python name" and (cell.class_as == "name" or cell.container in READ_DICTS))

@@ -50,7 +50,7 @@ def assert_writes_stay_in_their_class(matrix, **fields):
         if call not in READS
         for container in row.factors.get("container", ["uuid"])
     ]
-    cells += [cell._replace(is_from_twin=True) for cell in cells if cell.is_typed]
+    cells += [cell._replace(is_from_twin=True) for cell in cells if cell.is_typed or cell.container == "extra row"]
 
     failures = failing_cells(matrix, cells)
 
