@@ -32,7 +32,7 @@ from typing import TYPE_CHECKING, Any, Self
 
 import weaviate
 from benchmarks.harness import ROOT, clean_environ, environment, installed, print_table
-from benchmarks.server_client import ANSWERS, DIMENSIONS, NEW_CLIENT, NOTES, REPORTS, reports
+from benchmarks.server_client import ALL_PROPERTIES, ANSWERS, DIMENSIONS, NEW_CLIENT, NOTES, REPORTS, reports
 from tests.support import servers
 from tests.support.relay import AUTHORITY, Relay
 from weaviate.embedded import EmbeddedDB
@@ -92,6 +92,7 @@ TABLES = (
             Work("10 rows", 45, 20),
             Work("10 rows, filtered", 45, 20),
             Work("10 rows near a vector", 45, 20),
+            Work(ALL_PROPERTIES, 45, 20),
             Work("count", 30, 20),
             Work("500 searches, 50 in flight", 15),
             Work("1,000 rows", 30),

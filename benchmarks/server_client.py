@@ -37,6 +37,7 @@ TICKET_DIMENSIONS = 128
 TICKET_FIELDS = ["title", "body"]
 REPORTS, DRAFTS = 1200, 60
 NEW_CLIENT = "from a new client to its first result"
+ALL_PROPERTIES = "search with all properties, beside version 4's default"
 ANSWERS = "answers"
 PAGES = 10
 OFFER_FIELDS = ["number", "title", "category", "price"]
@@ -174,6 +175,10 @@ def _ours(shared: Works, url: str, name: str) -> dict[str, Callable[[], object]]
     def near(client: Any = client) -> Any:
         return rows(10, client).with_near_vector({"vector": next(shared.vectors)})
 
+    def near_with_all_properties() -> Any:
+        query = client.query.get("Article").with_all_properties().with_additional("id")
+        return query.with_near_vector({"vector": next(shared.vectors)}).with_limit(10)
+
     def filtered() -> Any:
         return rows(10).with_where({"path": ["number"], "operator": "GreaterThan", "valueInt": next(shared.numbers)})
 
@@ -197,6 +202,7 @@ def _ours(shared: Works, url: str, name: str) -> dict[str, Callable[[], object]]
         "10 rows": lambda: rows(10).with_offset(next(shared.offsets)).do(),
         "10 rows, filtered": lambda: filtered().do(),
         "10 rows near a vector": lambda: near().do(),
+        ALL_PROPERTIES: lambda: near_with_all_properties().do(),
         "count": lambda: client.query.aggregate("Article").with_meta_count().do(),
         "1,000 rows": lambda: rows(1000).do(),
         "100 rows with vectors": lambda: rows(100).with_additional("vector").do(),
@@ -320,6 +326,7 @@ def _version_4(shared: Works, url: str, grpc_port: int) -> dict[str, Callable[[]
         "10 rows": lambda: rows(10, offset=next(shared.offsets)),
         "10 rows, filtered": lambda: rows(10, filters=by_property("number").greater_than(next(shared.numbers))),
         "10 rows near a vector": near,
+        ALL_PROPERTIES: lambda: articles.query.near_vector(next(shared.vectors), limit=10),
         "count": lambda: articles.aggregate.over_all(total_count=True),
         "1,000 rows": lambda: rows(1000),
         "1,000 rows with vectors": lambda: rows(1000, include_vector=True),
