@@ -42,7 +42,7 @@ class Chunk(_Properties, wv.strict.Model):
 class TenantChunk(_Properties, wv.strict.Model):
     __collection__ = "TenantChunk"
     __multi_tenant__ = True
-    __settings__ = '{"vectorizer": "none", "multiTenancyConfig": {"enabled": true, "autoTenantCreation": true}}'
+    __settings__ = '{"vectorizer": "none", "multiTenancyConfig": {"enabled": true}}'
     additional = wv.strict.Additional()
 
 
@@ -357,6 +357,7 @@ def test_an_import_takes_its_usual_arguments(client, chunks):
 def test_a_row_stays_in_the_tenant_of_its_object(client, name):
     chunks = with_class_name(TenantChunk, name)
     client.schema.ensure(chunks)
+    client.schema.add_class_tenants(chunks, ["anna", "ben"])
     chunk = chunks(uuid=uid(1), text="a")
     client.data_object.create(chunk, tenant="anna")
     row = with_extra_properties(chunk, {"page": 3})

@@ -16,6 +16,7 @@ def clients(connect, back_end):
     return {api: connect(additional_config=Config(query_api=api)) for api in apis}
 
 
+@pytest.mark.since("1.30")  # 1.24 rejects a list of texts if only some of them look like dates
 @pytest.mark.not_for("memory", "file", "reopened", reason="needs several clients of one server")
 def test_drawn_metadata_comes_back_as_get_by_id_has_it(clients, name):
     lines = []
