@@ -7,7 +7,7 @@ from functools import partial
 import pytest
 
 import weaviate
-from tests.support.migrations import CONVERTED, FORBIDDEN, OLD, UNCHANGED, WANTED, Scene, Worker, classes, once
+from tests.support.migrations import CONVERTED, FORBIDDEN, OLD, UNCHANGED, WANTED, Scene, Worker, classes, kill_at, once
 from tests.support.stand_ins import answer
 from weaviate.exceptions import MigrationError
 from weaviate.local import serve
@@ -73,7 +73,7 @@ def test_a_vectorizer_or_an_older_cluster_gets_a_minute(settings, version):
 
 
 def test_a_cluster_gets_the_short_wait_from_1_35_on():
-    assert seconds_in_flight(OLD, (1, 35, 0), is_cluster=True) == 15
+    assert seconds_in_flight(OLD, (1, 35), is_cluster=True) == 15
 
 
 def test_a_run_that_deletes_the_old_class_does_not_wait():
@@ -174,6 +174,37 @@ def test_a_class_that_was_read_only_takes_no_writes_during_the_wait(name):
     Switch(scene, on_poll=lambda: seen.update(statuses(scene, name))).apply(BOTH, keep_old=True)
 
     assert seen == {"READONLY"}
+
+
+def test_a_read_only_class_that_replaces_the_alias_takes_no_writes_during_the_wait():
+    scene, seen = Scene("alias to class"), []
+    scene.client.schema.update_class_shard(KEPT, "READONLY")
+
+    Switch(scene, on_poll=lambda: seen.append(statuses(scene, "Article"))).apply(keep_old=True)
+
+    assert seen[-1] == {"READONLY"}
+
+
+def test_a_resumed_run_keeps_the_old_class_and_waits_even_if_the_killed_run_had_no_keep_old():
+    scene = Scene("moved alias")
+    kill_at(scene, f"DELETE /v1/schema/{KEPT}")
+    seen = []
+
+    Switch(scene, on_poll=lambda: seen.append(statuses(scene, KEPT))).apply(keep_old=True)
+
+    assert seen[-1] == {"READONLY"}
+    assert (classes(scene), statuses(scene, KEPT)) == ([KEPT, "Article_v3"], {"READY"})
+
+
+def test_a_resumed_refill_that_keeps_its_copy_does_not_wait(caplog):
+    scene = Scene("refill")
+    kill_at(scene, "DELETE /v1/schema/Article ")
+
+    with caplog.at_level(logging.INFO, "weaviate"):
+        Switch(scene).apply()
+
+    assert "Article_v2 is kept, because" in caplog.text
+    assert "stays read-only" not in caplog.text
 
 
 def press_ctrl_c():

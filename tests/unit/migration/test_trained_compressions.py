@@ -125,6 +125,7 @@ def test_an_empty_index_with_rq_gets_no_update_and_the_log_says_how_to_train(way
     server.migrate(note(first=after, second=RQ))
 
     assert server.updates == []
+    assert f"The compression of {server.successor} is not trained" in caplog.text
     assert caplog.text.count(ADVICE.format(server.successor)) == 1
 
 
