@@ -1,5 +1,7 @@
 """A migration trains a compression that it turns on, and costs no index its recall."""
 
+from pathlib import Path
+
 import pytest
 
 import weaviate
@@ -18,8 +20,13 @@ each_switch = pytest.mark.parametrize("options", [REFILL, {"alias": True}], ids=
 
 
 @pytest.fixture
-def client(server, version):
-    with weaviate.Client(server(version, {"CLUSTER_HOSTNAME": "training"}).url) as client:
+def database(server, version):
+    return server(version, {"CLUSTER_HOSTNAME": "training"}).database
+
+
+@pytest.fixture
+def client(database):
+    with weaviate.Client(database.url) as client:
         yield client
         client.schema.delete_all()
 
@@ -77,3 +84,19 @@ def test_an_empty_index_with_rq_keeps_its_recall_also_after_the_advised_training
 
     assert DRAWN.recall(client, "Note", "first") >= 0.9
     assert DRAWN.recall(client, "Note", "second") >= 0.9
+
+
+def test_the_advised_update_trains_a_compression_beside_bq_after_a_migration(client, database):
+    definition = note(first=TRAINED["sq"], second=named(bq=ON))
+    client.schema.create_class(definition)
+    DRAWN.store(client, "Note", ["first", "second"])
+    client.schema.update_config("Note", {})
+    wait_until_writable(client, "Note")
+    client.schema.apply(definition | NEEDS_COPY)
+
+    client.schema.update_config("Note", {})
+
+    wait_until_writable(client, "Note_v2")
+    folder = Path(database.options.persistence_data_path)  # no response tells one compressed vector from another
+    assert list(folder.glob("note_v2/*/lsm/vectors_compressed_first"))
+    assert DRAWN.recall(client, "Note", "first") >= 0.9

@@ -7,6 +7,7 @@ import pytest
 from tests.support.definitions import prop, uid
 from tests.support.migrations import Scene, Worker
 from tests.support.stand_ins import answer
+from weaviate.exceptions import MigrationError
 from weaviate.local.schema import vector_indexes
 
 ON = {"enabled": True}
@@ -92,6 +93,16 @@ def test_a_trained_compression_is_kept(way, compression):
     server.migrate(note(first=compression))
 
     assert server.is_trained()
+
+
+@each_trained
+def test_the_class_stays_in_use_if_its_copy_does_not_get_its_compression(compression):
+    server = Training("new alias", note(first=compression), has_enough_vectors=False)
+
+    with pytest.raises(MigrationError, match="does not compress"):
+        server.migrate(note(first=compression))
+
+    assert server.client.schema.get("Note")["class"] == "Note"
 
 
 @each_switch
