@@ -19,6 +19,7 @@ from tests.support.definitions import ONE, THREE, TWO
 from tests.support.migrations import CONVERTED, OLD, UNCHANGED, WANTED, Crash
 from tests.support.servers import NEWEST
 from tests.support.stand_ins import Clock, ScriptedLocalMode, connection_over
+from weaviate._core.marks import CHECKPOINT_UUID
 from weaviate.exceptions import MigrationError
 from weaviate.schema import Schema
 
@@ -441,3 +442,21 @@ def test_a_class_of_the_user_in_place_of_its_copy_is_left_alone(interrupted, tmp
         client.schema.apply(WANTED)
 
         assert (objects(client), list(objects(client, "Article_v2"))) == (CONVERTED, [THREE])
+
+
+@pytest.mark.smoke
+def test_a_checkpoint_in_format_1_does_not_claim_a_class_of_the_user(client):
+    """The checkpoint only has the number of that format, so this test needs no code of a release."""
+    client.schema.create_class(OLD)
+    client.data_object.create({"words": "1"}, "Article", ONE, [1])
+    client.schema.apply(WANTED, switch=False)
+    stored = client.data_object.get_by_id(CHECKPOINT_UUID, class_name="Article_migration")
+    state = json.loads(stored["properties"]["state"]) | {"format": 1}
+    client.data_object.update({"state": json.dumps(state)}, "Article_migration", CHECKPOINT_UUID)
+    client.schema.delete_class("Article_v2")
+    client.schema.create_class(WANTED | {"class": "Article_v2"})
+    client.data_object.create({}, "Article_v2", THREE)
+
+    client.schema.apply(WANTED)
+
+    assert (objects(client), list(objects(client, "Article_v2"))) == ({ONE: CONVERTED[ONE]}, [THREE])

@@ -236,6 +236,15 @@ def test_the_server_checks_other_credentials_before_their_query_is_read(other):
     assert ask(gateway, {"query": "{Get {"}, **other).content == REFUSED.content
 
 
+def test_an_accepted_key_in_the_url_does_not_stand_for_another_one():
+    server = Server()
+    gateway = Gateway(URL, server)
+    assert ask(gateway, QUERY, "/v1/graphql?access_token=key").json() == ARTICLES
+    server.graphql = REFUSED
+
+    assert ask(gateway, {"query": "{Get {"}, "/v1/graphql?access_token=other").content == REFUSED.content
+
+
 def test_credentials_are_checked_again_after_ten_seconds():
     server, now = Server(), [0.0]
     gateway = Gateway(URL, server, clock=lambda: now[0])

@@ -46,6 +46,25 @@ def test_a_stub_has_short_lines_and_no_method_of_the_client(schema, tmp_path):
     assert [line for line in stub.splitlines() if len(line) > 120] == []
 
 
+def results_of(table):
+    """Return the names in the return types of a table's rows."""
+    results = [node.returns for node in ast.walk(table) if isinstance(node, ast.FunctionDef)]
+    return {node.attr for result in results for node in ast.walk(result) if isinstance(node, ast.Attribute)}
+
+
+@pytest.mark.parametrize(
+    ("table", "result"),
+    [("Gets", "GetBuilder"), ("Aggregates", "AggregateBuilder"), ("Iterations", "Iterator"), ("Exports", "Export")],
+)
+def test_each_client_gets_results_of_its_own_kind(table, result, tmp_path):
+    stub = stub_of(TESTS / "data" / "introspection" / "library.schema.json", tmp_path)
+
+    classes = {node.name: node for node in ast.parse(stub).body if isinstance(node, ast.ClassDef)}
+    both = {result, f"Async{result}"}
+    assert results_of(classes[f"_{table}"]) & both == {result}
+    assert results_of(classes[f"_Async{table}"]) & both == {f"Async{result}"}
+
+
 @pytest.mark.parametrize(
     "line",
     [

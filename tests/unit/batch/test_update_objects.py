@@ -378,3 +378,15 @@ def test_the_vector_that_a_patch_keeps_is_read_at_the_level_of_the_update():
     reads = [request.target for request in server.requests if request.method == "GET" and A in request.target]
     assert reads
     assert all("consistency_level=ALL" in target for target in reads)
+
+
+def test_a_removed_text_leaves_the_vector_if_a_number_changes_too():
+    with weaviate.Client(":memory:", vectorizer=HashingVectorizer()) as client:
+        client.schema.create_class({"class": "Article", "vectorizer": "text2vec-openai"})
+        client.data_object.create({"title": "tides", "note": "secret", "views": 1}, "Article", A)
+        client.data_object.create({"title": "tides"}, "Article", B)
+
+        client.batch.update_objects("Article", [{"id": A, "note": None, "views": 2}])
+
+        updated, without_note = client.data_object.iterate("Article", include=["vector"])
+    assert updated["vector"] == pytest.approx(without_note["vector"])

@@ -198,6 +198,26 @@ def test_replicas_that_may_differ_stop_the_run_unless_that_is_accepted(cluster, 
     assert scene.objects() == CONVERTED
 
 
+def test_a_missing_replica_of_one_shard_stops_the_run_although_another_shard_has_all():
+    class LacksOneReplica(Cluster):
+        def respond(self, line, body, send):
+            response = super().respond(line, body, send)
+            if not line.startswith("GET /v1/nodes"):
+                return response
+            nodes = response.json()["nodes"]
+            for node in nodes[:2]:
+                shards = node["shards"] or []
+                node["shards"] = shards + [shard | {"name": "second"} for shard in shards]
+            return answer(200, {"nodes": nodes})
+
+    scene = LacksOneReplica()
+
+    with pytest.raises(MigrationError, match="not all 3 replicas"):
+        scene.apply()
+
+    assert scene.objects() == UNCHANGED
+
+
 def test_new_objects_on_several_nodes_stop_a_refill_before_writes_are_refused():
     scene = Cluster("refill")
 
