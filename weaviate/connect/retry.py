@@ -85,11 +85,11 @@ class RetryPolicy:
         """Like `wait_after`, for a free search that an overloaded server has refused. The retry is outside the budget.
 
         One burst of searches gets more refusals than the budget has retries. `is_in_burst` is True if the server works
-        on other requests of this client. The default settings then put no limit on the attempts.
+        on other requests of this client. The attempts then have no limit, unless the user has lowered it.
         """
         if self.settings is None or not self.settings.budget:
             return None
-        if self.settings == Retry() and is_in_burst:
+        if is_in_burst and self.settings.attempts >= Retry().attempts:
             # Searches that return together would be refused together, and leave the server idle in between.
             return self._seconds_before(attempt, refusal, deadline.remaining(), spread=1)
         if attempt > self.settings.attempts:

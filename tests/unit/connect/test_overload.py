@@ -166,7 +166,14 @@ def test_properties_with_the_names_of_searches_pay_for_no_embedding():
 
 
 @pytest.mark.parametrize(
-    ("retry", "refusals", "requests"), [(Retry(), 5, 6), (Retry(), 99, 7), (Retry(attempts=1), 5, 2)]
+    ("retry", "refusals", "requests"),
+    [
+        (Retry(), 5, 6),
+        (Retry(), 99, 7),
+        (Retry(attempts=1), 5, 2),
+        (Retry(attempts=3), 5, 6),
+        (Retry(budget=100), 5, 6),
+    ],
 )
 def test_a_search_waits_until_its_deadline_while_others_succeed(retry, refusals, requests):
     def refuse(_):
