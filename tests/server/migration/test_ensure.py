@@ -119,6 +119,9 @@ def test_a_name_that_a_migration_has_taken_gets_a_warning(client, name):
     with pytest.warns(UserWarning, match=f"{new} is not a class of its own: schema.apply made it for {old}"):
         client.schema.ensure({"class": new, "properties": typed(page="number")})
     with warnings.catch_warnings(action="error"):
+        with pytest.raises(UserWarning, match="not a class of its own"):
+            client.schema.ensure({"class": new, "properties": typed(page="number", title="text")})
+        assert [item["name"] for item in client.schema.get(old)["properties"]] == ["page"]
         client.schema.ensure({"class": old, "properties": typed(page="number")})
         client.schema.ensure(client.schema.get(old))
         referring = {"class": f"{name}_notes", "properties": [{"name": "about", "dataType": [new]}]}
