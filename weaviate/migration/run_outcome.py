@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Literal, TypeAlias
+from typing import TYPE_CHECKING
 
 from weaviate._core.time_to_live import TimeToLive
 from weaviate._server.catalog import read_inventory
@@ -15,12 +15,8 @@ if TYPE_CHECKING:
 
     from weaviate._server.catalog import Inventory
     from weaviate.connect.flow import Flow
-    from weaviate.migration.checkpoints import CopyOrder
     from weaviate.migration.class_replacement import ClassReplacement
     from weaviate.migration.migration_plan import ClassPlan
-
-Condition: TypeAlias = Literal["writable", "read-only", "switching", "incomplete", "complete", "unknown"]
-"""The state of the class as other programs see it, as far as the server has confirmed that state."""
 
 
 class RunOutcome:
@@ -106,32 +102,6 @@ class RunOutcome:
         ttl = TimeToLive.of(new or {})
         if ttl and ttl != TimeToLive.of(old or {}):
             yield f"Each object of {plan.name} now expires {ttl}."
-
-
-def condition_text(condition: Condition, order: CopyOrder) -> str:
-    """Return the sentences that say in which state a run leaves a class, and what to do next. "unknown" has none."""
-    name = order.name
-    copy = order.copy
-    texts: dict[Condition, str] = {
-        "writable": (
-            f"{name} has its old schema and takes writes. The copy {copy} stays for the next run, and requests "
-            "without a class name can reach it. Applying the old schema deletes it."
-        ),
-        "read-only": (
-            f"{name} has its old schema and all objects, but is still read-only. When the server works again, "
-            f"apply the schema again, or apply the old schema to give up and delete the copy {copy}."
-        ),
-        "switching": (
-            f"The server did not confirm the switch, so {name} may be read-only or missing. All objects are in "
-            f"{copy}: don't delete it, and apply the schema again."
-        ),
-        "incomplete": (
-            f"{name} may be missing or incomplete until the schema is applied again. All objects are in {copy}: "
-            "don't delete it."
-        ),
-        "complete": f"{name} has the new schema and takes writes: apply it again to check it and clean up.",
-    }
-    return texts.get(condition, "")
 
 
 def _discarded_copy(plan: ClassPlan, before: Inventory, now: Inventory) -> Iterator[str]:
