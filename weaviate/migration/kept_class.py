@@ -19,8 +19,9 @@ from weaviate.migration.migration_plan import LOG
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
+    from weaviate._server.catalog import Inventory
     from weaviate.connect.flow import Flow
-    from weaviate.migration.checkpoints import CopyOrder
+    from weaviate.migration.checkpoints import Checkpoint, CopyOrder
     from weaviate.types import JsonObject
 
 _VALIDATION_SECONDS = 5
@@ -78,6 +79,14 @@ class KeptClassWait:
             return (yield from resolve(self._order.name)) == self._order.source
         except SERVER_ERRORS:  # this lookup can only shorten the wait
             return False
+
+
+def was_moved_back(checkpoint: Checkpoint, inventory: Inventory) -> bool:
+    """Return True if the user has gone back to the kept class after the switch of an interrupted run."""
+    order = checkpoint.order
+    if checkpoint.phase != "clean up" or order.source == order.name:
+        return False
+    return inventory.resolve(order.name) == order.source
 
 
 def wait_for_any(waits: Mapping[str, KeptClassWait]) -> Flow[str]:

@@ -257,6 +257,24 @@ def test_the_next_run_does_not_wait_if_the_alias_is_back():
     assert classes(scene) == [KEPT, "Article_v3"]
 
 
+def test_after_going_back_from_an_interrupted_wait_the_same_schema_is_migrated_again():
+    scene = gone_back_after_ctrl_c()
+
+    Switch(scene).apply(keep_old=True)
+
+    assert scene.objects() == CONVERTED
+    assert scene.client.schema.diff(WANTED).classes == ()
+
+
+def test_after_going_back_from_an_interrupted_wait_the_old_schema_makes_the_kept_class_writable():
+    scene = gone_back_after_ctrl_c()
+
+    plan = scene.client.schema.apply(OLD)
+
+    assert f"make {KEPT} writable, to which the alias was moved back" in plan.classes[0].changes[0].text
+    assert (scene.objects(), statuses(scene, KEPT)) == (UNCHANGED, {"READY"})
+
+
 def test_without_the_new_class_the_user_makes_the_kept_class_writable():
     scene = gone_back_after_ctrl_c()
     schema = scene.client.schema
