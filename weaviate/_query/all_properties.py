@@ -87,7 +87,7 @@ def _select_by_name(query: StagedQuery) -> StageFlow[JsonObject]:
 
 def _answer_without_class(name: str, *, may_exist: bool) -> JsonObject:
     problem = "may not be read with this key" if may_exist else "does not exist"
-    message = f"with_all_properties() over GraphQL needs the definition of the class {name}, which {problem}"
+    message = f"The class {name} {problem}, but with_all_properties() over GraphQL needs its definition"
     return {"errors": [{"locations": [], "message": message, "path": None}]}
 
 

@@ -117,7 +117,7 @@ def _conditions(filters: Iterable[Any]) -> list[Condition[Any, Any]]:
 def all_of(conditions: Iterable[Condition[R, Kind] | AnyDict | None]) -> Condition[R, Kind] | None:
     """Combine typed filters and dicts with And, skipping None. If none is left, return None, which queries ignore.
 
-    If the list has a dict, mypy may need its type: `filters: list[Condition[Article] | dict[str, Any]] = [...]`.
+    With a dict, a checker may need the list's type: `filters: list[Condition[Article] | dict[str, Any]] = [...]`.
     """
     given = _conditions(conditions)
     return reduce(lambda first, second: first & second, given) if given else None
@@ -126,7 +126,7 @@ def all_of(conditions: Iterable[Condition[R, Kind] | AnyDict | None]) -> Conditi
 def any_of(conditions: Iterable[Condition[R, Kind] | AnyDict | None]) -> Condition[R, Kind]:
     """Combine typed filters and dicts with Or, skipping None. Raises `ValueError` if none is left: nothing matches.
 
-    If the list has a dict, mypy may need its type, as in `all_of`.
+    With a dict, a checker may need the list's type, as in `all_of`.
     """
     given = _conditions(conditions)
     if not given:

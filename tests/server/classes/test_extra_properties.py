@@ -14,7 +14,7 @@ from weaviate import classes as wv
 from weaviate.classes import all_of, any_of, extra_properties, with_class_name, with_extra_properties
 from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.http import HttpTransport
-from weaviate.exceptions import BatchError, QueryValueError, WeaviateGraphQLError
+from weaviate.exceptions import BatchError, ClassNotFoundError, QueryValueError, WeaviateGraphQLError
 from weaviate.warnings import WeaviateWarning
 
 
@@ -194,6 +194,13 @@ def test_a_result_has_the_declared_properties_but_no_blob(reader, filled):
     assert extra_properties(copy.copy(hit)) == extra_properties(pickle.loads(pickle.dumps(hit))) != {}
     with pytest.raises(AttributeError, match="not selected"):
         hit.cover  # noqa: B018
+
+
+def test_a_missing_class_has_the_same_exception_as_without_the_clause(reader, filled, name):
+    missing = with_class_name(filled, f"{name}_missing")
+
+    with pytest.raises(ClassNotFoundError):
+        reader.query.get(missing).with_all_properties().do()
 
 
 def test_a_key_that_was_just_written_is_returned(reader, filled, name):
