@@ -50,7 +50,7 @@ class Peer:
     def expects_fixed_requests(self) -> bool:
         """True if a test may fail for a lookup that it did not plan. That includes all that `invents_responses`.
 
-        Such a peer does not get the workarounds that the manual calls group 2. Besides those that the manual lists:
+        Such a peer does not get the workarounds that the manual calls group 2. These are among them:
 
         * A grouped vector search recovers the hits that the server loses in a class with several shards.
         * A grouped keyword or hybrid search reads the class definition first, to avoid a search without groups.
