@@ -48,16 +48,7 @@ class Peer:
 
     @property
     def expects_fixed_requests(self) -> bool:
-        """True if a test may fail for a lookup that it did not plan. That includes all that `invents_responses`.
-
-        Such a peer does not get the workarounds that the manual calls group 2. These are among them:
-
-        * A grouped vector search recovers the hits that the server loses in a class with several shards.
-        * A grouped keyword or hybrid search reads the class definition first, to avoid a search without groups.
-        * An aggregate with `with_object_limit` checks whether an `hfresh` index has returned too few objects.
-        * Deletes and updates by a geo filter look for matches that the server misses.
-        * Some queries that name their class with a string look up whether the objects of that class expire.
-        """
+        """True if a test may fail for a lookup that it did not plan. That includes all that `invents_responses`."""
         if self.takes_any_api:
             return False
         return self.responder != "server" or self.transport == "mock" or _uses_vcrpy()
