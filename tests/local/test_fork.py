@@ -50,6 +50,7 @@ def numbers_in(path: Path) -> list[int]:
     return found
 
 
+@pytest.mark.each_commit
 def test_writes_of_three_forked_children_are_refused(tmp_path: Path) -> None:
     path = tmp_path / "library.db"
     output = run_and_kill(

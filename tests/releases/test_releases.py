@@ -53,6 +53,7 @@ def names_today():
 
 
 @pytest.mark.tools
+@pytest.mark.each_commit
 def test_every_name_is_still_there_and_takes_the_same_arguments(release, names_today):
     lost = lost_names(release.folder.joinpath("public.txt").read_text().splitlines(), names_today)
 

@@ -31,9 +31,10 @@ class BackEnd:
     """The version that the server has. For local mode, the version that it behaves like."""
 
     family: Literal["older", "newer", "local"]
-    """Older servers answer queries only by GraphQL. Newer ones have search messages too."""
+    """Older servers answer queries only by GraphQL. Of these, only 1.37 has aliases and expiry."""
 
     client: Literal["blocking", "asyncio"]
+    """For "asyncio", the fixture `client` is an `AsyncClient` behind a blocking facade, so tests stay blocking."""
 
     env: Mapping[str, str] = field(hash=False)
     """The settings of the server, beyond those that all test servers have."""

@@ -46,6 +46,7 @@ def run(tmp_path, folder, monkeypatch):
     return run
 
 
+@pytest.mark.each_commit
 def test_a_new_folder_gets_the_default_version(run):
     assert run() == (DEFAULT, "Embedded_at_0")
 
