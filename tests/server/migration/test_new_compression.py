@@ -86,17 +86,17 @@ def test_an_empty_index_with_rq_keeps_its_recall_also_after_the_advised_training
     assert DRAWN.recall(client, "Note", "second") >= 0.9
 
 
-def test_the_advised_update_trains_a_compression_beside_bq_after_a_migration(client, database):
+@each_switch
+def test_a_compression_beside_bq_is_trained_again(client, database, options):
     definition = note(first=TRAINED["sq"], second=named(bq=ON))
     client.schema.create_class(definition)
     DRAWN.store(client, "Note", ["first", "second"])
     client.schema.update_config("Note", {})
     wait_until_writable(client, "Note")
-    client.schema.apply(definition | NEEDS_COPY)
 
-    client.schema.update_config("Note", {})
+    client.schema.apply(definition | NEEDS_COPY, **options)
 
-    wait_until_writable(client, "Note_v2")
+    stored = client.schema.get("Note")["class"]
     folder = Path(database.options.persistence_data_path)  # no response tells one compressed vector from another
-    assert list(folder.glob("note_v2/*/lsm/vectors_compressed_first"))
+    assert list(folder.glob(f"{stored.lower()}/*/lsm/vectors_compressed_first"))
     assert DRAWN.recall(client, "Note", "first") >= 0.9

@@ -38,9 +38,10 @@ def note(**compressions):
 class Training(Worker):
     """A server on which the class has a value of the vector `first`. A new class is compressed once it is updated."""
 
-    def __init__(self, way, definition, *, has_enough_vectors=True):
+    def __init__(self, way, definition, *, has_enough_vectors=True, looks_compressed=False):
         super().__init__(Scene(way), self.respond)
         self.has_enough_vectors = has_enough_vectors
+        self.looks_compressed = looks_compressed
         self.successor = "Note" if way == "refill" else "Note_v2"
         self.uncompressed = set()
         self.updates = []
@@ -60,7 +61,7 @@ class Training(Worker):
         elif request.target.startswith("/v1/nodes/"):
             content = response.json()
             for shard in content["nodes"][0]["shards"]:
-                shard["compressed"] = name not in self.uncompressed
+                shard["compressed"] = self.looks_compressed or name not in self.uncompressed
             return answer(200, content)
         return response
 
@@ -93,6 +94,36 @@ def test_a_trained_compression_is_kept(way, compression):
     server.migrate(note(first=compression))
 
     assert server.is_trained()
+
+
+@each_switch
+@each_trained
+def test_a_trained_compression_is_kept_although_bq_makes_the_shard_look_compressed(way, compression):
+    definition = note(first=compression, second={"bq": ON})
+    server = Training(way, definition, looks_compressed=True)
+
+    server.migrate(definition)
+
+    assert server.is_trained()
+
+
+@each_trained
+def test_a_compression_that_the_server_has_trained_by_itself_gets_no_update(compression):
+    server = Training("new alias", note(first=compression), looks_compressed=True)
+
+    server.migrate(note(first=compression))
+
+    assert server.updates == []
+
+
+def test_a_trained_compression_beside_rq_is_logged_as_untrained(caplog):
+    definition = note(first=TRAINED["sq"], second=RQ)
+    server = Training("new alias", definition, looks_compressed=True)
+
+    server.migrate(definition)
+
+    assert server.updates == []
+    assert ADVICE.format(server.successor) in caplog.text
 
 
 @each_trained
