@@ -3,6 +3,7 @@
 import logging
 from dataclasses import replace
 from functools import partial
+from types import SimpleNamespace
 
 import pytest
 
@@ -11,7 +12,7 @@ from tests.support.migrations import CONVERTED, FORBIDDEN, OLD, UNCHANGED, WANTE
 from tests.support.stand_ins import answer
 from weaviate.exceptions import MigrationError
 from weaviate.local import serve
-from weaviate.migration.kept_class import seconds_in_flight
+from weaviate.migration.kept_class import seconds_in_flight, was_moved_back
 
 KEPT = "Article_v2"
 BOTH = {"classes": [WANTED, WANTED | {"class": "Book"}]}
@@ -273,6 +274,23 @@ def test_after_going_back_from_an_interrupted_wait_the_old_schema_makes_the_kept
 
     assert f"make {KEPT} writable, to which the alias was moved back" in plan.classes[0].changes[0].text
     assert (scene.objects(), statuses(scene, KEPT)) == (UNCHANGED, {"READY"})
+
+
+def test_a_refilled_class_does_not_count_as_gone_back_to():
+    scene = Scene("refill")
+    kill_at(scene, "DELETE /v1/schema/Article_v2")
+
+    (plan,) = scene.client.schema.diff(WANTED).classes
+
+    assert plan.changes[0].text.startswith("finish the interrupted switch")
+
+
+@pytest.mark.parametrize(("phase", "expected"), [("switch", False), ("clean up", True)])
+def test_an_alias_of_the_old_class_counts_as_moved_back_only_after_the_switch(phase, expected):
+    checkpoint = SimpleNamespace(phase=phase, order=SimpleNamespace(name="Article", source=KEPT))
+    inventory = SimpleNamespace(resolve={"Article": KEPT}.get)
+
+    assert was_moved_back(checkpoint, inventory) is expected
 
 
 def test_without_the_new_class_the_user_makes_the_kept_class_writable():
