@@ -338,6 +338,12 @@ class ColumnVector:
 EXTRA_KEYS_ADVICE = "For keys that your users choose, write weaviate.classes.with_extra_properties(obj, values)"
 """The advice of every message about a write with a key that a typed class lacks."""
 
+EXTRA_KEYS_IN_RESULTS = (
+    "For keys that your users chose, add with_all_properties() to the query, and pass each result to "
+    "weaviate.classes.extra_properties"
+)
+"""The advice of every message about a query for such keys."""
+
 
 class ExtraRow(dict[str, Any]):
     """The result of `with_extra_properties`: the properties of a write, and what a dict can't say about them.

@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterable, Mapping, MutableSequence, Sequ
 from types import FunctionType, MemberDescriptorType, NoneType
 from typing import Annotated, Any, NamedTuple, get_args, get_origin, get_type_hints
 
+from weaviate._core.objects import EXTRA_KEYS_IN_RESULTS
 from weaviate.classes.result_values import options_of
 from weaviate.exceptions import QueryTypeError
 from weaviate.types import is_list_or_tuple, is_object
@@ -75,9 +76,10 @@ def is_result_class(kind: object) -> bool:
 def fields_of(kind: Any) -> list[Field]:
     """Return the fields that the constructor of a result class takes."""
     if not is_result_class(kind):
+        advice = f": call to_dict() on each result. {EXTRA_KEYS_IN_RESULTS}" if kind is dict else ""
         raise QueryTypeError(
             "into takes a pydantic model, a dataclass or an attrs class, or else a TypedDict or a NamedTuple, "
-            f"{kind!r} was given"
+            f"{kind!r} was given{advice}"
         )
     if hasattr(kind, "model_validate"):
         kind.model_rebuild()
