@@ -158,8 +158,8 @@ def test_a_compression_without_training_gets_no_update(compression, caplog):
 @each_switch
 @pytest.mark.parametrize(
     ("before", "after"),
-    [*((RQ, each) for each in TRAINED.values()), (CENTERED, CENTERED)],
-    ids=[*TRAINED, "kept centered rq"],
+    [*((RQ, each) for each in TRAINED.values()), *((each, each) for each in TRAINED.values())],
+    ids=[*TRAINED, *(f"kept {name}" for name in TRAINED)],
 )
 def test_an_empty_index_with_rq_gets_no_update_and_the_log_says_how_to_train(way, before, after, caplog):
     server = Training(way, note(first=before, second=RQ))
