@@ -339,8 +339,8 @@ EXTRA_KEYS_ADVICE = "For keys that your users choose, write weaviate.classes.wit
 """The advice of every message about a write with a key that a typed class lacks."""
 
 EXTRA_KEYS_IN_RESULTS = (
-    "For keys that your users chose, add with_all_properties() to the query, and pass each result to "
-    "weaviate.classes.extra_properties"
+    "For keys that your users chose, add with_all_properties() to the query, and pass each "
+    "result to weaviate.classes.extra_properties"
 )
 """The advice of every message about a query for such keys."""
 

@@ -35,8 +35,8 @@ def url(url_with, issuer):
     return url_with(KEYS | oidc)
 
 
-def status_of(url, credentials, **arguments):
-    with pytest.raises(UnexpectedStatusCodeException, match="auth_client_secret") as caught:
+def status_of(url, credentials, advice="auth_client_secret", **arguments):
+    with pytest.raises(UnexpectedStatusCodeException, match=advice) as caught:
         weaviate.Client(url, credentials, **arguments)
     assert isinstance(caught.value, AuthenticationFailedException)
     return caught.value.status_code
@@ -51,7 +51,7 @@ def test_the_right_key(url):
 
 @pytest.mark.not_for(*IN_PROCESS, reason="a server inside the process has no keys")
 def test_a_wrong_key(url):
-    assert status_of(url, AuthApiKey("wrong-key")) == 401
+    assert status_of(url, AuthApiKey("wrong-key"), "The server rejected the API key") == 401
 
 
 @pytest.mark.not_for(*IN_PROCESS, reason="a server inside the process has no keys")
