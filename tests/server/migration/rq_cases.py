@@ -224,7 +224,6 @@ def add_named_vector(case):
     case.targets = [UNNAMED, "second"]
 
 
-MIGRATED = [shape for shape in SHAPES if shape != "empty beside SQ"]
 HARMLESS = {
     ensure: ["empty", "empty named", "both kinds"],
     ensure_in_workers: ["both kinds"],
@@ -232,8 +231,8 @@ HARMLESS = {
     copy_twice: ["empty tenant", "empty named", "both kinds"],
     export_and_import: ["empty named", "both kinds"],
     add_property: ["empty"],
-    migrate_by_alias: MIGRATED,
-    refill: MIGRATED,
+    migrate_by_alias: list(SHAPES),
+    refill: list(SHAPES),
     go_back_to_the_kept_class: ["filled"],
     update_config: ["filled"],
     change_in_place: ["filled"],
@@ -241,8 +240,6 @@ HARMLESS = {
     add_named_vector: ["filled", "empty"],
 }
 WARNED = {
-    migrate_by_alias: ["empty beside SQ"],
-    refill: ["empty beside SQ"],
     go_back_to_the_kept_class: ["empty tenant"],
     update_config: ["empty", "empty tenant", "empty named"],
     change_in_place: ["empty", "empty tenant", "empty named"],
