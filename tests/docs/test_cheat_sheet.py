@@ -44,7 +44,7 @@ def url(request):
         with serve(grpc_port=None) as local:
             yield local.url
     else:  # with a setting of its own, no other file shares the server and its class names
-        yield request.getfixturevalue("server")(request.param, env={"AUTOSCHEMA_ENABLED": "false"}).url
+        yield request.getfixturevalue("server")(request.param, env={"CLUSTER_HOSTNAME": "cheat-sheet"}).url
 
 
 @pytest.fixture
