@@ -238,6 +238,23 @@ def test_the_next_run_does_not_wait_for_a_kept_class_that_is_gone():
     assert classes(scene) == ["Article_v3"]
 
 
+def test_going_back_during_the_wait_of_the_next_run_leaves_the_kept_class_as_it_was(caplog):
+    def go_back():
+        if "stays read-only for up to" in caplog.text:  # before that, the run pauses to take over
+            scene.client.alias.update("Article", KEPT)
+
+    scene = Scene("moved alias")
+    with pytest.raises(KeyboardInterrupt):
+        Switch(scene, on_poll=press_ctrl_c).apply(keep_old=True)
+    before = scene.client.schema.get(KEPT)
+
+    with caplog.at_level(logging.INFO, "weaviate"):
+        Switch(scene, on_poll=go_back).apply()
+
+    assert scene.client.schema.get(KEPT) == before
+    assert (scene.objects(), statuses(scene, KEPT)) == (UNCHANGED, {"READY"})
+
+
 def gone_back_after_ctrl_c():
     scene = Scene("moved alias")
     with pytest.raises(KeyboardInterrupt):
