@@ -22,11 +22,15 @@ from tests.server.migration.pair_runs import EXPECTED_WARNINGS, FINISHED, check_
 from tests.server.migration.two_models import serving_models
 from tests.support import servers
 
+OBJECTS_ON_ONE_NODE = 3
+OBJECTS_ON_THREE_NODES = 31
+"""A migration turns RQ on once there are ten values for each of several shards. Some pairs delete an object."""
 
-def run(url, pair):
+
+def run(url, count, pair):
     try:
         with weaviate.Client(url) as client:
-            outcome = check_migration(client, pair)
+            outcome = check_migration(client, pair, count)
     except Exception:
         print(f"FAILED {pair}\n{traceback.format_exc()}", flush=True)
         return "failed"
@@ -52,7 +56,8 @@ def main():
         ThreadPoolExecutor(args.at_once) as pool,
     ):
         pairs = [Pair(seed, args.version, models) for seed in range(args.first, args.last + 1)]
-        outcomes = Counter(pool.map(partial(run, url), pairs))
+        count = OBJECTS_ON_THREE_NODES if args.three_nodes else OBJECTS_ON_ONE_NODE
+        outcomes = Counter(pool.map(partial(run, url, count), pairs))
     print(dict(outcomes))
     return 1 if outcomes["failed"] else 0
 

@@ -1,6 +1,7 @@
 """Migrate a drawn pair, and check the rule: `apply` ends with the wanted class and equal data, or deletes nothing."""
 
 import time
+from contextlib import suppress
 
 from tests.server.migration.class_pairs import IDLE_TENANT, UNNAMED
 from tests.server.migration.two_models import DIMENSIONS
@@ -10,17 +11,19 @@ from tests.support.servers import wait_until_writable
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 
-COUNT = 3
 FINISHED = "finished"
 
 EXPECTED_WARNINGS = "The time to live of|This change of .* discards the values|Weaviate returns or counts expired"
 
 
-def check_migration(client, pair):
-    """Return `FINISHED`, or the error with which `apply` refused. Raise `AssertionError` if it broke the rule."""
+def check_migration(client, pair, count=3):
+    """Return `FINISHED`, or the error with which `apply` refused. Raise `AssertionError` if it broke the rule.
+
+    Each class or tenant gets `count` objects.
+    """
     try:
         create_classes(client, pair)
-        store_objects(client, pair)
+        store_objects(client, pair, count)
         before = {each["class"]: stored_objects(client, each["class"]) for each in pair.stored}
         outcome = migrate(client, pair)
         for wanted in pair.wanted:
@@ -42,6 +45,7 @@ def create_classes(client, pair):
         first = definition | {"properties": [item for item in definition["properties"] if not comes_later(item)]}
         later_vectors = first.pop("vectorConfig", None) if "vectorizer" in first else None
         client.schema.create_class(first)
+        wait_until_node_has(client, definition["class"], "class")
         if later_vectors:
             add_vectors(client, definition["class"], later_vectors)
     for definition in pair.stored:
@@ -52,13 +56,20 @@ def create_classes(client, pair):
 
 
 def add_vectors(client, name, vectors):
-    """Add named vectors, and wait until the client's node has them. It learns of them after the cluster's leader."""
     client.schema.update_config(name, {"vectorConfig": vectors})
-    give_up = time.monotonic() + 120
-    while not client.rest.schema.objects_get(name, consistency=False).to_dict().get("vectorConfig"):
-        assert time.monotonic() < give_up, f"{name} does not get its vectors"
-        time.sleep(0.01)
+    wait_until_node_has(client, name, "vectorConfig")
     wait_until_writable(client, name)
+
+
+def wait_until_node_has(client, name, key):
+    """Wait until the client's node has a class with this key. It learns of a change after the cluster's leader."""
+    give_up = time.monotonic() + 120
+    while True:
+        with suppress(UnexpectedStatusCodeException):  # the node does not know the class yet
+            if client.rest.schema.objects_get(name, consistency=False).to_dict().get(key):
+                return
+        assert time.monotonic() < give_up, f"the node does not get the key {key} of {name}"
+        time.sleep(0.01)
 
 
 def comes_later(item):
@@ -66,14 +77,14 @@ def comes_later(item):
     return item["name"] == "link" or "moduleConfig" in item
 
 
-def store_objects(client, pair):
+def store_objects(client, pair, count):
     """Store all objects twice, because a reference needs its target."""
     for is_linked in (False, True):
         objects = [
-            draw_object(pair, definition, tenant, number, is_linked)
+            draw_object(pair, definition, tenant, number, uid((number + 1) % count) if is_linked else None)
             for definition in pair.stored
             for tenant in pair.tenants or [None]
-            for number in range(COUNT)
+            for number in range(count)
         ]
         for result in client.rest.batch.objects_create(body={"objects": objects}, consistency_level="ALL"):
             assert not result.to_dict()["result"].get("errors"), result
@@ -81,7 +92,7 @@ def store_objects(client, pair):
         client.data_object.delete(uid(0), pair.book, consistency_level="ALL")
 
 
-def draw_object(pair, definition, tenant, number, is_linked):
+def draw_object(pair, definition, tenant, number, link_target):
     def vector():
         return [pair.random.randint(1, 9) / 8 for _ in range(DIMENSIONS)]
 
@@ -89,8 +100,8 @@ def draw_object(pair, definition, tenant, number, is_linked):
     if definition["class"] == pair.book:
         values |= {"body": "tides", "pages": number, "due": "2090-01-01T00:00:00Z", "cover": {"color": "red"}}
     link = by_name(definition["properties"]).get("link")
-    if link and is_linked:
-        values["link"] = [{"beacon": f"weaviate://localhost/{link['dataType'][0]}/{uid((number + 1) % COUNT)}"}]
+    if link and link_target:
+        values["link"] = [{"beacon": f"weaviate://localhost/{link['dataType'][0]}/{link_target}"}]
     item = {"class": definition["class"], "id": uid(number), "properties": values}
     if tenant:
         item["tenant"] = tenant
