@@ -12,8 +12,8 @@ import sys
 from tests.search import modules
 from tests.server.clauses.offers import LOCAL_FORMS, open_shop, server_settings
 from tests.server.clauses.query_calls import AggregateTrial, GetTrial, basic_plans, drawn_plans, pair_plans, try_plans
-from tests.server.combinations.workbench import NO_GRAPHQL
 from tests.support import servers
+from tests.support.back_ends import NO_GRAPHQL
 
 
 def run(address, providers, args):

@@ -23,9 +23,10 @@ from tests.server.combinations.matrix_rules import refusals
 from tests.server.combinations.matrix_scene import Matrix
 from tests.server.combinations.matrix_table import ROWS, TABLE, all_pairs, single_values
 from tests.server.combinations.tenant_owner import DEFINITION
-from tests.server.combinations.workbench import MEMORY, NO_GRAPHQL, workbench
+from tests.server.combinations.workbench import MEMORY, workbench
 from tests.server.text_model import serving_model
 from tests.support import servers
+from tests.support.back_ends import NO_GRAPHQL
 
 
 def matrix(address, args):

@@ -14,10 +14,10 @@ from collections import Counter
 from pathlib import Path
 
 import weaviate
-from tests.server.combinations.workbench import NO_GRAPHQL
 from tests.server.graphs import graph_data
 from tests.server.graphs.graph_queries import run_case, wrong_cases
 from tests.support import servers
+from tests.support.back_ends import NO_GRAPHQL
 from tests.support.tools import generated_module
 
 KEEPS_EXPIRED_OBJECTS = {"OBJECTS_TTL_DELETE_SCHEDULE": "@every 24h"}

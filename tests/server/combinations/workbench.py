@@ -12,6 +12,7 @@ import pytest
 
 import weaviate
 from tests.server.text_model import vectors_of
+from tests.support.back_ends import NO_GRAPHQL
 from tests.support.blocking_facade import blocking_client
 from tests.support.servers import NEWEST_CACHED, WITHOUT_GRAPHQL
 from tests.support.stand_ins import AsyncTransport
@@ -21,7 +22,6 @@ from weaviate.connect.http import HttpTransport
 from weaviate.local import LocalTransport
 
 MEMORY = ":memory:"
-NO_GRAPHQL = {"DISABLE_GRAPHQL": "true"}
 
 on_real_servers = pytest.mark.parametrize(
     ("version", "env"), [("1.39", {}), (NEWEST_CACHED, NO_GRAPHQL)], ids=["1.39", WITHOUT_GRAPHQL]

@@ -7,7 +7,7 @@ import pytest
 
 import weaviate
 from tests.search import modules
-from tests.server.combinations.workbench import NO_GRAPHQL
+from tests.support.back_ends import NO_GRAPHQL
 from tests.support.definitions import typed
 from tests.support.servers import NEWEST_CACHED
 from tests.support.tools import generated_module
