@@ -39,6 +39,7 @@ from tests.server.text_model import MODULE, serving_model, vector_of
 from tests.support import servers, stand_ins
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.server import Server
+from weaviate.migration.checkpoints import CHECKPOINT_UUID
 from weaviate.util import generate_uuid5
 
 PROPERTIES = [
@@ -194,7 +195,7 @@ def apply_with_kills(command, client, options):
 
 def checkpoint(client):
     with suppress(WeaviateBaseError):
-        for item in client.data_object.iterate("Article_migration"):
+        if item := client.data_object.get_by_id(CHECKPOINT_UUID, class_name="Article_migration"):
             return json.loads(item["properties"]["state"]) | item["properties"]
     return {}
 
