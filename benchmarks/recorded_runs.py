@@ -36,6 +36,30 @@ def add_table(path: Path, title: str, header: Sequence[str], rows: Sequence[Sequ
     path.write_text(json.dumps(run, indent=2) + "\n")
 
 
+def keep_medians(path: Path) -> None:
+    """Reduce a file with repeated runs to one. Each work keeps the run with our median ratio of wall times.
+
+    The figures of a work then still come from one run, in which the clients took turns.
+    """
+    run: dict[str, Any] = json.loads(path.read_text())
+    repeats: dict[tuple[str, str], list[dict[str, Any]]] = {}
+    for table in run["tables"]:
+        repeats.setdefault((table["title"], table["rows"][0][0]), []).append(table)
+    run["tables"] = [tables[0] | {"rows": _median_rows(tables), "runs": len(tables)} for tables in repeats.values()]
+    path.write_text(json.dumps(run, indent=2) + "\n")
+
+
+def _median_rows(tables: Sequence[dict[str, Any]]) -> list[list[str]]:
+    """Return the rows of the median run of each work. The first row of a work is ours."""
+    ratio = tables[0]["header"].index("ratio")
+    rows: list[list[str]] = []
+    for work in dict.fromkeys(row[0] for row in tables[0]["rows"]):
+        runs = [[row for row in table["rows"] if row[0] == work] for table in tables]
+        runs.sort(key=lambda each: float(each[0][ratio]))
+        rows += runs[len(runs) // 2]
+    return rows
+
+
 def _circumstances() -> dict[str, Any]:
     from weaviate import __version__
 
@@ -195,4 +219,7 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    if sys.argv[1:2] == ["--keep-medians"]:
+        keep_medians(Path(sys.argv[2]))
+    else:
+        main()

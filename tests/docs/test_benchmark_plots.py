@@ -26,6 +26,22 @@ def test_a_recorded_table_is_drawn_with_the_names_of_the_clients(tmp_path, monke
     assert run["machine"] in picture
 
 
+def test_of_three_runs_each_work_keeps_the_one_with_the_median_ratio(tmp_path):
+    def rows(work, ratio):
+        return [[work, "ours", ratio], [work, "v4", f"the run with {ratio}"]]
+
+    path = tmp_path / "run.json"
+    for page, count, large_page in ("9.5", "1.0", "3"), ("10.5", "0.9", "1"), ("160", "1.1", "2"):
+        recorded_runs.add_table(path, "sorts", ["", "client", "ratio"], rows("page", page) + rows("count", count))
+        recorded_runs.add_table(path, "sorts", ["", "client", "ratio"], rows("large page", large_page))
+
+    recorded_runs.keep_medians(path)
+
+    small, large = json.loads(path.read_text())["tables"]
+    assert small["rows"] == rows("page", "10.5") + rows("count", "1.0")
+    assert large["rows"] == rows("large page", "2")
+
+
 @pytest.mark.parametrize("path", sorted(recorded_runs.ROOT.glob("docs/images/benchmark-*.svg")), ids=lambda p: p.stem)
 def test_the_plots_are_those_of_the_recorded_runs(path, tmp_path):
     run = json.loads((recorded_runs.ROOT / f"benchmarks/results/{path.stem.partition('-')[2]}.json").read_text())
