@@ -195,6 +195,21 @@ def test_a_class_with_both_kinds_of_vectors_is_trained(way, other, caplog):
     assert "not trained" not in caplog.text
 
 
+@each_switch
+@pytest.mark.parametrize("kind", ["pq", "sq"])
+def test_a_trained_compression_is_kept_beside_a_new_vector_whose_rq_waits_for_values(way, kind):
+    unnamed = {"vectorizer": "none", "vectorIndexType": "hnsw", "vectorIndexConfig": TRAINED[kind]}
+    server = Training(way, note(first={}))
+    server.client.schema.delete_class("Note")
+    server.client.schema.create_class({"class": "Note", "properties": [prop("n", "int")]} | unnamed)
+    server.client.data_object.create({"n": 1}, "Note", uid(1), [2, 1])
+
+    server.apply(note(added=RQ) | unnamed | NEEDS_COPY)
+
+    assert server.is_trained()
+    assert not server.client.schema.get("Note")["vectorConfig"]["added"]["vectorIndexConfig"]["rq"]["enabled"]
+
+
 @pytest.mark.parametrize("setting", ["rescoreFactor", "rescoreLimit"])
 @pytest.mark.parametrize("kind", ["bq", "rq"])
 def test_the_rescoring_of_a_flat_index_changes_in_place(kind, setting):
