@@ -41,12 +41,12 @@ data_object.exists:missing           1       1      1      1      1        2!   
 data_object.get_by_id                1       1      1      1      1        1!     1     1     1                1
 data_object.get                      1       1      1      1      1        1!     1     1     4                4
 data_object.iterate                  2       2      2      2      2        1!     2     2     7                7
-data_object.iterate:where            4       4      4      4      4        8!     5     4     6                6
-data_object.iterate:exact            4       4      4      4      4        8!    2!     4     6                6
+data_object.iterate:where            4       4      4      4      4        7!     5     4     6                6
+data_object.iterate:exact            4       4      4      4      4        7!    2!     4     6                6
 data_object.iterate:properties       3       3      3      3      3        5!     3     3     5                5
 data_object.export                   3       3      3      3      3        2!    1!     3     8                8
-data_object.export:where             4       4      4      4      4        8!    1!     4     6                6
-data_object.export:exact             4       4      4      4      4        8!    1!     4     6                6
+data_object.export:where             4       4      4      4      4        7!    1!     4     6                6
+data_object.export:exact             4       4      4      4      4        7!    1!     4     6                6
 reference.add                        1       1      1      1      1        1!     1     1     1                1
 reference.update                     1       1      1      1      1        1!     1     1     1                1
 reference.delete                     1       1      1      1      1        1!     1     1     1                1
@@ -57,20 +57,20 @@ batch.create_objects                 1       1      1      1      1        1!   
 batch.create_references              1       1      1      1      1        1!     1     1     1                1
 batch.flush                          1       1      1      1      1        1!     1     1     1                1
 batch.import_objects                 2       2      2      2      2        2!     2     2     2                2
-batch.import_objects:skip            3       3      3      3      3       11!     6     3     3                3
-batch.import_objects:skip_many       3       3      3      3      3       11!     6     3     3                3
+batch.import_objects:skip            3       3      3      3      3       10!     6     3     3                3
+batch.import_objects:skip_many       3       3      3      3      3       10!     6     3     3                3
 batch.update_objects                 2       3      2      2      2        2!     2     2     3                2
 batch.update_objects:upsert          5       9      5      5      5        3!     5     5    10                5
 batch.update_objects:where           4       5      4      4      4        5!     5     4     5                5
-batch.update_objects:exact           4       5      4      4      4        8!    2!     4     5                5
+batch.update_objects:exact           4       5      4      4      4        7!    2!     4     5                5
 batch.delete_objects                 3       3      3      3      3        4!     3     3     3                3
 batch.delete_objects:all             3       3      3      3      3        4!     3     3     3                3
-batch.delete_objects:words           4       4      4      4      4        7!     3     4     4                4
-batch.delete_objects:exact           6       6      6      6      6        4!    2!     6     6                6
-query.get                            1       1      1      1      1        3!     1     1     1                1
-query.multi_get                      1       1      1      1      1        3!     1     1     1                1
-query.aggregate                      1       1      1      1      1        3!     1     1     1                1
-query.raw                            1       1      1      C      2        3!     1     1     1                C
+batch.delete_objects:words           4       4      4      4      4        6!     3     4     4                4
+batch.delete_objects:exact           5       5      5      5      5        4!    2!     5     5                5
+query.get                            1       1      1      1      1        2!     1     1     1                1
+query.multi_get                      1       1      1      1      1        2!     1     1     1                1
+query.aggregate                      1       1      1      1      1        2!     1     1     1                1
+query.raw                            1       1      1      C      2        2!     1     1     1                C
 
 call                              429   503  restart  starting  starting+alias  QUORUM+starting+alias+own
 data_object.create                 1!     2       3!        1!              1!                         1!
@@ -84,13 +84,13 @@ data_object.exists                  P     2       3!        1?              1?  
 data_object.exists:missing          P     2       3!         1               1                          1
 data_object.get_by_id               P     2       3!        1?              1?                         1?
 data_object.get                     P     2       3!        1?              1?                         6!
-data_object.iterate                 P     3       23        12              22                        41w
-data_object.iterate:where           P     7       28        17              31                        46w
-data_object.iterate:exact           P     7       28        17              31                        46w
-data_object.iterate:properties      P     6       26        15              25                        45w
-data_object.export                  P     6       26        15              25                        48w
-data_object.export:where            P     7       28        17              31                        46w
-data_object.export:exact            P     7       28        17              31                        46w
+data_object.iterate                 P     3       23        12              22                        40w
+data_object.iterate:where           P     7       28        16              31                        45w
+data_object.iterate:exact           P     7       28        16              31                        45w
+data_object.iterate:properties      P     6       26        15              25                        44w
+data_object.export                  P     6       26        15              25                        47w
+data_object.export:where            P     7       28        16              31                        45w
+data_object.export:exact            P     7       28        16              31                        45w
 reference.add                       P    1!       1!        1!              1!                         1!
 reference.update                    P    1!       1!        1!              1!                         1!
 reference.delete                    P    1!       1!        1!              1!                         1!
@@ -101,20 +101,20 @@ batch.create_objects                4     2       4!         6               6  
 batch.create_references             P     4       4!         6              21                         21
 batch.flush                         4     2       4!         6               6                          6
 batch.import_objects                5     5       23         7               9                          9
-batch.import_objects:skip           6     6       24        10              12                         17
-batch.import_objects:skip_many      8     6       24        10              12                         17
+batch.import_objects:skip           6     6       24        10              12                         16
+batch.import_objects:skip_many      8     6       24        10              12                         16
 batch.update_objects                5     4       23        17              24                         20
-batch.update_objects:upsert         8     9       28        21              37                         50
-batch.update_objects:where          7     7       25        13              23                        40w
-batch.update_objects:exact          7     7       25        16              29                        44w
+batch.update_objects:upsert         8     9       28        20              36                         49
+batch.update_objects:where          7     7       25        13              23                        39w
+batch.update_objects:exact          7     7       25        15              28                        43w
 batch.delete_objects                P    5!       3!        2!              2!                         3!
 batch.delete_objects:all            P    10       25        13              28                         35
 batch.delete_objects:words          P    6!       4!        3!              3!                         4!
-batch.delete_objects:exact          P    13       28        16              31                        47w
-query.get                          3!     2       3!        4!              5!                         5!
-query.multi_get                    3!     2       3!        4!              5!                         5!
-query.aggregate                    3!     2       3!        4!              5!                         5!
-query.raw                          3!     2       3!        4!              5!                         5!
+batch.delete_objects:exact          P    12       27        15              30                        46w
+query.get                          2!     2       3!        3!              5!                         5!
+query.multi_get                    2!     2       3!        3!              5!                         5!
+query.aggregate                    2!     2       3!        3!              5!                         5!
+query.raw                          2!     2       3!        3!              5!                         5!
 
 call                             QUORUM+stale  ALL+stale  QUORUM+stale+down  QUORUM+viewer
 data_object.create                          1          1                  1             1!
@@ -128,13 +128,13 @@ data_object.exists                          1          1                  1     
 data_object.exists:missing                  1          1                  1              1
 data_object.get_by_id                       1          1                  1              1
 data_object.get                            1?         1?                 1?              1
-data_object.iterate                        11         11                 13             6w
-data_object.iterate:where                  11         11                 12             7w
-data_object.iterate:exact                  11         11                 12             7w
-data_object.iterate:properties             12         12                 13             7w
-data_object.export                         12         12                 13             7w
-data_object.export:where                   11         11                 12             7w
-data_object.export:exact                   11         11                 12             7w
+data_object.iterate                        10         10                 12             6w
+data_object.iterate:where                  10         10                 11             7w
+data_object.iterate:exact                  10         10                 11             7w
+data_object.iterate:properties             11         11                 12             7w
+data_object.export                         11         11                 12             7w
+data_object.export:where                   10         10                 11             7w
+data_object.export:exact                   10         10                 11             7w
 reference.add                               1          1                  1             1!
 reference.update                            1          1                  1             1!
 reference.delete                            1          1                  1             1!
@@ -145,16 +145,16 @@ batch.create_objects                        1          1                  1     
 batch.create_references                     1          1                  1             1!
 batch.flush                                 1          1                  1             1!
 batch.import_objects                        2          2                  2             3!
-batch.import_objects:skip                   8          8                  8            11!
-batch.import_objects:skip_many              8          8                  8            17!
+batch.import_objects:skip                   7          7                  7            10!
+batch.import_objects:skip_many              7          7                  7            16!
 batch.update_objects                        2          2                  2             2!
 batch.update_objects:upsert                 5          5                  5             3!
-batch.update_objects:where                 12         12                 13            8!w
-batch.update_objects:exact                 12         12                 13            8!w
+batch.update_objects:where                 11         11                 12            8!w
+batch.update_objects:exact                 11         11                 12            8!w
 batch.delete_objects                        5          5                  5             4!
 batch.delete_objects:all                    5          5                  5             4!
-batch.delete_objects:words                  7          7                  7             5!
-batch.delete_objects:exact                 17         17                 19             4!
+batch.delete_objects:words                  6          6                  6             5!
+batch.delete_objects:exact                 16         16                 18             4!
 query.get                                  1?         1?                 1?              1
 query.multi_get                            1?         1?                 1?              1
 query.aggregate                             1          1                  1              1
@@ -172,13 +172,13 @@ data_object.exists                                    1                     2   
 data_object.exists:missing                            1                     2         1                      1
 data_object.get_by_id                                 1                     2         1                      1
 data_object.get                                      1?                    6?         1                      1
-data_object.iterate                                 11w                   24w         2                     11
-data_object.iterate:where                           11w                   23w         4                     11
-data_object.iterate:exact                           11w                   23w         4                     11
-data_object.iterate:properties                      12w                   22w         3                     12
-data_object.export                                  12w                   27w         3                     12
-data_object.export:where                            11w                   23w         4                     11
-data_object.export:exact                            11w                   23w         4                     11
+data_object.iterate                                 10w                   22w         2                     10
+data_object.iterate:where                           10w                   21w         4                     10
+data_object.iterate:exact                           10w                   21w         4                     10
+data_object.iterate:properties                      11w                   20w         3                     11
+data_object.export                                  11w                   25w         3                     11
+data_object.export:where                            10w                   21w         4                     10
+data_object.export:exact                            10w                   21w         4                     10
 reference.add                                         1                    1!         1                      1
 reference.update                                      1                    1!         1                      1
 reference.delete                                      1                    1!         1                      1
@@ -189,16 +189,16 @@ batch.create_objects                                  1                     2   
 batch.create_references                               1                     4         1                      1
 batch.flush                                           1                     2         4                      4
 batch.import_objects                                  2                     5         5                      5
-batch.import_objects:skip                             8                    16         6                     10
-batch.import_objects:skip_many                        8                    16         6                     10
+batch.import_objects:skip                             7                    14         6                      9
+batch.import_objects:skip_many                        7                    14         6                      9
 batch.update_objects                                  2                     7         5                      5
 batch.update_objects:upsert                           5                    17         8                      8
-batch.update_objects:where                          12w                   22w         7                     15
-batch.update_objects:exact                          12w                   22w         7                     15
+batch.update_objects:where                          11w                   20w         7                     14
+batch.update_objects:exact                          11w                   20w         7                     14
 batch.delete_objects                                  5                    9!         3                      5
 batch.delete_objects:all                              5                    14         3                      5
-batch.delete_objects:words                            7                   12!         4                      6
-batch.delete_objects:exact                          17w                   30w         6                     17
+batch.delete_objects:words                            6                   10!         4                      6
+batch.delete_objects:exact                          16w                   28w         5                     16
 query.get                                            1?                    2?         1                      1
 query.multi_get                                      1?                    2?         1                      1
 query.aggregate                                       1                     2         1                      1
@@ -218,11 +218,11 @@ data_object.get_by_id                 1           1           1!              1 
 data_object.get                       1           1           1?             1?                   1?
 data_object.iterate                   2           2           2?             2?                   2?
 data_object.iterate:where             6           5           2!             14                   14
-data_object.iterate:exact             6           5           2!             15                   15
+data_object.iterate:exact             6           5           2!             14                   14
 data_object.iterate:properties        5           4           2!             14                   14
 data_object.export                    5           4           2!             14                   14
 data_object.export:where              6           5           2!             14                   14
-data_object.export:exact              6           5           2!             15                   15
+data_object.export:exact              6           5           2!             14                   14
 reference.add                         1           1           1!             1!                   1!
 reference.update                      1           1           1!             1!                   1!
 reference.delete                      1           1           1!             1!                   1!
@@ -238,11 +238,11 @@ batch.import_objects:skip_many        4           4           19             19 
 batch.update_objects                  2           2           3!             3!                   3!
 batch.update_objects:upsert           5           5          6!+            6!+                  6!+
 batch.update_objects:where            6           5            9             11                   11
-batch.update_objects:exact            6           5           10             12                   12
+batch.update_objects:exact            6           5           10             11                   11
 batch.delete_objects                  4           4           4?             4?                   4?
 batch.delete_objects:all              6           5           10             13                   13
-batch.delete_objects:words            5           5           6?             6?                   6?
-batch.delete_objects:exact           10           8           14             14                   14
+batch.delete_objects:words            5           5           5?             5?                   5?
+batch.delete_objects:exact            9           7           13             13                   13
 query.get                             1           1           1?             1?                   1?
 query.multi_get                       1           1           1?             1?                   1?
 query.aggregate                       1           1            1              1                    1
