@@ -107,6 +107,16 @@ def test_a_trained_compression_is_kept_although_bq_makes_the_shard_look_compress
     assert server.is_trained()
 
 
+def test_a_trained_compression_is_kept_although_a_flat_index_with_rq_makes_the_shard_look_compressed():
+    definition = note(first=TRAINED["sq"], second=RQ)
+    definition["vectorConfig"]["second"]["vectorIndexType"] = "flat"
+    server = Training("new alias", definition, looks_compressed=True)
+
+    server.migrate(definition)
+
+    assert server.is_trained()
+
+
 @each_trained
 def test_a_compression_that_the_server_has_trained_by_itself_gets_no_update(compression):
     server = Training("new alias", note(first=compression), looks_compressed=True)
