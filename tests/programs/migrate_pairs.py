@@ -18,11 +18,10 @@ from functools import partial
 import weaviate
 from tests.programs.three_nodes import server_or_cluster
 from tests.server.migration.class_pairs import Pair
-from tests.server.migration.pair_runs import EXPECTED_WARNINGS, FINISHED, check_migration
+from tests.server.migration.pair_runs import EXPECTED_WARNINGS, FINISHED, OBJECTS_ON_ONE_NODE, check_migration
 from tests.server.migration.two_models import serving_models
 from tests.support import servers
 
-OBJECTS_ON_ONE_NODE = 3
 OBJECTS_ON_THREE_NODES = 31
 """A migration turns RQ on once there are ten values for each of several shards. Some pairs delete an object."""
 

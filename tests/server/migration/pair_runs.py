@@ -13,10 +13,12 @@ from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 
 FINISHED = "finished"
 
+OBJECTS_ON_ONE_NODE = 3
+
 EXPECTED_WARNINGS = "The time to live of|This change of .* discards the values|Weaviate returns or counts expired"
 
 
-def check_migration(client, pair, count=3):
+def check_migration(client, pair, count=OBJECTS_ON_ONE_NODE):
     """Return `FINISHED`, or the error with which `apply` refused. Raise `AssertionError` if it broke the rule.
 
     Each class or tenant gets `count` objects.
