@@ -77,19 +77,18 @@ def _circumstances() -> dict[str, Any]:
 
 
 def draw(run: dict[str, Any], picture: Path) -> None:
-    """Draw the tables with the columns "client" and "wall": a chart for each work, with a bar for each client."""
+    """Draw the tables that have our wall times: a chart for each work, with a bar for each client."""
     import matplotlib as mpl
     from matplotlib import pyplot as plt
 
     mpl.rcParams |= {"svg.fonttype": "none", "svg.hashsalt": "", "text.color": GRAY, "font.family": "sans-serif"}
+    tables = [table for table in run["tables"] if _has_our_times(table)]
     charts: dict[str, dict[str, float]] = {}
-    for table in run["tables"]:
-        if {"client", "wall"} <= set(table["header"]):
-            client, wall = table["header"].index("client"), table["header"].index("wall")
-            rows = [row for row in table["rows"] if row[client] in run["clients"]]  # others are variants of ours
-            for row in rows:
-                charts.setdefault(row[0] + _distance(table), {})[run["clients"][row[client]]] = float(row[wall])
-    charts = {work: times for work, times in charts.items() if run["clients"]["ours"] in times}
+    for table in tables:
+        client, wall = table["header"].index("client"), table["header"].index("wall")
+        rows = [row for row in table["rows"] if row[client] in run["clients"]]  # others are variants of ours
+        for row in rows:
+            charts.setdefault(row[0] + _distance(table), {})[run["clients"][row[client]]] = float(row[wall])
     if not charts:
         return
     height = sum(0.28 * len(times) + 0.42 for times in charts.values())
@@ -104,12 +103,18 @@ def draw(run: dict[str, Any], picture: Path) -> None:
         axis.xaxis.set_visible(False)
         axis.spines[:].set_visible(False)
         axis.tick_params(left=False, labelcolor=GRAY)
-    titles = "\n".join(table["title"] for table in run["tables"])
+    titles = "\n".join(table["title"] for table in tables)
     figure.text(0, 0, f"{titles}\n{run['date']}, {run['machine']}, Python {run['python']}", fontsize="small", va="top")
     figure.tight_layout()
     picture.parent.mkdir(exist_ok=True)
     figure.savefig(picture, transparent=True, bbox_inches="tight", metadata={"Date": None})
     plt.close(figure)
+
+
+def _has_our_times(table: dict[str, Any]) -> bool:
+    """Return True if a table has wall times of our default client. Times from another table can't be compared."""
+    header: list[str] = table["header"]
+    return {"client", "wall"} <= set(header) and any(row[header.index("client")] == "ours" for row in table["rows"])
 
 
 def with_figures(page: str, run: dict[str, Any]) -> str:

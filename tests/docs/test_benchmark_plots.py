@@ -26,6 +26,19 @@ def test_a_recorded_table_is_drawn_with_the_names_of_the_clients(tmp_path, monke
     assert run["machine"] in picture
 
 
+def test_a_chart_shows_only_clients_that_were_measured_together(tmp_path):
+    path = tmp_path / "run.json"
+    header = ["", "client", "wall"]
+    recorded_runs.add_table(path, "without GraphQL", header, [["count", "ours", "1"], ["count", "v4", "2"]])
+    recorded_runs.add_table(path, "with GraphQL", header, [["count", "messages", "3"], ["count", "v3", "4"]])
+
+    recorded_runs.draw(json.loads(path.read_text()), tmp_path / "run.svg")
+
+    picture = (tmp_path / "run.svg").read_text()
+    assert re.findall(r">([\d.]+) ms<", picture) == ["1.0", "2.0"]
+    assert "with GraphQL" not in picture
+
+
 def test_of_three_runs_each_work_keeps_the_one_with_the_median_ratio(tmp_path):
     def rows(work, ratio):
         return [[work, "ours", ratio], [work, "v4", f"the run with {ratio}"]]
