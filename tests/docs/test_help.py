@@ -44,16 +44,16 @@ def test_it_names_only_what_is_public():
 @pytest.mark.parametrize(
     ("method", "argument"),
     [
-        ("get", "class_name: 'str | type[A]'"),
-        ("get", "properties: 'Properties | Selection[A] | None' = None"),
-        ("aggregate", "class_name: 'str | type[A]'"),
-        ("multi_get", "get_builder: 'Sequence[{0}GetBuilder] | Sequence[{0}TypedGet[A]]'"),
+        ("get", "class_name: str | type[A]"),
+        ("get", "properties: Properties | Selection[A] | None = None"),
+        ("aggregate", "class_name: str | type[A]"),
+        ("multi_get", "get_builder: Sequence[{0}GetBuilder] | Sequence[{0}TypedGet[A]]"),
     ],
 )
 def test_the_help_of_a_query_method_shows_real_types(resource, prefix, method, argument):
     shown = pydoc.plain(pydoc.render_doc(getattr(resource, method)))
 
-    assert argument.format(prefix) in shown
+    assert argument.format(prefix) in shown.replace("'", "")  # before Python 3.14, help puts types in quotes
     assert "Any" not in shown
 
 
