@@ -26,6 +26,8 @@ Read the old format too, or migrate it when the file is opened. Only a corrected
 RETAIN = """\
 If a new snapshot has removed it, add it to RETAINED in codegen/weaviate_codegen/repository.py, and run scripts/codegen.
 docs/development/changes.md has examples."""
+PARAMETERS_OF_ENUM = "(value, names=, *module=, *qualname=, *type=, *start=, *boundary=)"
+"""The records up to 0.19.0 have these for each enum. They belong to Python 3.11, so only the enum's name must stay."""
 
 
 @dataclass(frozen=True)
@@ -79,6 +81,7 @@ def lost_names(old: Iterable[str], new: Iterable[str]) -> dict[str, str]:
 
 def _accepts(new: str, old: str) -> bool:
     """Return True if every call that the old parameters allow is allowed by the new ones."""
+    old = old.removesuffix(PARAMETERS_OF_ENUM)
     before, after = _split(old)[1], _split(new)[1]
     by_position = [name.strip("=") for name in before if name[0] != "*"]
     required = {name.strip("*") for name in after if name[-1] != "="}

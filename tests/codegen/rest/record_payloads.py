@@ -74,7 +74,8 @@ class Server:
             with urllib.request.urlopen(request, timeout=60) as response:
                 status, content = response.status, response.read()
         except urllib.error.HTTPError as error:
-            status, content = error.code, error.read()
+            with error:
+                status, content = error.code, error.read()
         try:
             answer = json.loads(content) if content else None
         except ValueError:
