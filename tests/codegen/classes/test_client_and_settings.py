@@ -62,6 +62,16 @@ def test_verify_and_check_find_other_settings(generate, capsys):
     assert 'uRL.tokenization is "word" in the schema, "field" in the module' in capsys.readouterr().out
 
 
+def test_check_finds_another_distance_than_the_default_of_the_module(generate, capsys):
+    generate({"class": "Page", "properties": [URL]})
+    with weaviate.Client(":memory:") as client:
+        client.schema.create_class(PAGE)
+        stored = client.schema.get()
+
+    assert generate(stored, "--check") == 1
+    assert 'distance is "dot" in the schema, "cosine" in the module' in capsys.readouterr().out
+
+
 def test_acronyms_have_their_name_and_that_of_released_versions(generate):
     generate(ODD)
 

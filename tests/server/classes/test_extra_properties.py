@@ -9,7 +9,7 @@ import pytest
 from tests.support.definitions import prop, uid
 from tests.support.local_mode import IN_PROCESS
 from tests.support.servers import WITHOUT_GRAPHQL
-from weaviate import Config, Embed
+from weaviate import Client, Config, Embed
 from weaviate import classes as wv
 from weaviate.classes import all_of, any_of, extra_properties, with_class_name, with_extra_properties
 from weaviate.connect.async_http import AsyncHttpTransport
@@ -160,6 +160,18 @@ def test_graphql_loses_a_large_int_only_in_a_list_or_a_nested_object(connect, fi
 
     assert extra_properties(hit) == {"milliseconds": 2**40, "sizes": [1, None], "file": {"kind": "pdf"}}
     assert extra_properties(stored(client, filled, 3)) == values
+
+
+def test_graphql_returns_an_undeclared_large_int_beside_a_declared_one():
+    with Client(":memory:", additional_config=Config(query_api="graphql")) as client:
+        client.schema.ensure(Chunk)
+        client.schema.property.create("Chunk", prop("milliseconds", "int"))
+        row = with_extra_properties(Chunk(text="sea", word_count=2**35), {"milliseconds": 2**40})
+        client.data_object.create(row, Chunk)
+
+        [hit] = client.query.get(Chunk).with_all_properties().do()
+
+    assert (hit.word_count, extra_properties(hit)) == (2**35, {"milliseconds": 2**40})
 
 
 @pytest.mark.not_for(*IN_PROCESS, reason="counts the requests to a URL")
@@ -359,6 +371,16 @@ def test_an_import_takes_its_usual_arguments(client, chunks):
     for option in {"uuid": "page"}, {"null": "NA"}:
         with pytest.raises(FAILURES, match="with_extra_properties"):
             client.batch.import_objects(rows, chunks, **option)
+
+
+def test_rows_that_differ_only_in_a_zero_or_false_stay_apart(client, chunks):
+    extras = [{}, {"page": 0}, {"draft": False}]
+    rows = [with_extra_properties(chunks(text="same"), extra) for extra in extras]
+
+    client.batch.import_objects(rows, chunks, uuid="content")
+
+    hits = client.query.get(chunks).with_all_properties().do()
+    assert sorted((extra_properties(hit) for hit in hits), key=sorted) == sorted(extras, key=sorted)
 
 
 def test_a_row_stays_in_the_tenant_of_its_object(client, name):

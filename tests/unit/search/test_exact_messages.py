@@ -72,6 +72,15 @@ def test_a_whole_number_in_another_form_is_still_a_filter(value):
     assert message_for(f"{{ Get {{ Book{WHERE % f'valueInt: {value}'} }} }}")["filters"]["valueInt"] == 2**32 + 1
 
 
+@pytest.mark.parametrize("path", ["_creationTimeUnix", "_lastUpdateTimeUnix"])
+def test_a_filter_on_a_time_keeps_its_milliseconds(path):
+    where = f'{{path: ["{path}"], operator: Equal, valueText: "1700000000123"}}'
+
+    message = message_for(f"{{ Get {{ Book(where: {where}) {{ n }} }} }}")
+
+    assert message["filters"]["valueText"] == "2023-11-14T22:13:20.123Z"
+
+
 def test_additional_can_be_selected_twice():
     text = "{ Get { Book { a: _additional { x: id } b: _additional { x: distance } } } }"
 
