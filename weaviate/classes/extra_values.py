@@ -53,6 +53,7 @@ def with_extra_properties(obj: Model, values: Mapping[str, Any]) -> dict[str, An
     * a key that is no valid property name, or is reserved, such as "id" and "vector".
     * a key that equals another key or a declared property, in any case or by its Python name.
     * a list of dicts with the key "beacon", which the server would take for cross-references.
+    * a dict with only "latitude" and "longitude", if one of them is None. The server could not read the object.
     """
     _check_object(obj)
     _check_new(obj)
@@ -112,6 +113,11 @@ def _check_keys(keys: Iterable[object], kind: type[Model]) -> None:
 
 
 def _check_value(key: str, value: object) -> None:
+    if is_mapping(value) and set(value) == {"latitude", "longitude"} and any(value[part] is None for part in value):
+        raise ValueError(
+            f"the place {key!r} lacks its latitude or longitude. The server would store the object, and then fail "
+            "each read that includes it: leave the key out"
+        )
     if is_list_or_tuple(value) and any(is_mapping(item) and "beacon" in item for item in value):
         raise ValueError(
             f"the list {key!r} has a dict with the key 'beacon', which the server takes for a cross-reference: "

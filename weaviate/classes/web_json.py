@@ -77,7 +77,7 @@ def _serialize(record: Any, serialize_dict: Callable[[JsonObject], Any]) -> Any:
 def to_json(record: Any) -> JsonObject:
     """Return the known properties of a typed object, and under "additional" its uuid, scores and vectors."""
     data: JsonObject = record.to_dict()
-    values: JsonObject = {}
+    values: JsonObject = record._selected_extras()
     for name, item in record._properties.items():
         if data.get(name) is not None and (item.is_reference or hasattr(item, "kind")):
             inner = getattr(record, item.attribute)

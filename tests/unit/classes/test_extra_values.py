@@ -129,3 +129,25 @@ def test_an_import_stores_each_value_of_a_list_that_its_generator_reuses(client)
 
     stored = {each.word_count: extra_properties(each) for each in client.data_object.iterate(Article)}
     assert stored == {number: {"sizes": [number]} for number in range(3)}
+
+
+@pytest.mark.parametrize("latitude", [None, 52.4])
+def test_a_place_that_the_server_could_not_read_is_refused(latitude):
+    with pytest.raises(ValueError, match="'gps' lacks its latitude or longitude"):
+        with_extra_properties(Article(), {"gps": {"latitude": latitude, "longitude": None}})
+
+
+def test_a_count_by_a_key_sends_its_stored_name(client):
+    client.data_object.create(with_extra_properties(Article(), {"Country": "nl"}), Article)
+    query = client.query.aggregate(Article).with_group_by_filter(["Country"])
+
+    assert '"country"' in query.build()
+    with pytest.raises(TypeError, match=r"grouped_by\.value"):
+        query.do()[0]["country"]
+
+
+def test_the_json_of_a_route_has_the_keys_only_if_the_query_selected_them(client):
+    uuid = client.data_object.create(with_extra_properties(Article(), {"page": 3}), Article)
+
+    assert vars(client.query.get(Article).with_all_properties().first())["page"] == 3
+    assert "page" not in vars(client.data_object.get_by_id(uuid, class_name=Article))
