@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 import weakref
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, cast
@@ -15,6 +16,7 @@ from weaviate.connect.flow import BackgroundTasks, BackgroundThreads
 from weaviate.data.arrow_columns import unpacked
 from weaviate.data.object_origin import typed_page
 from weaviate.data.uuid_ranges import UuidRanges
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
@@ -28,6 +30,8 @@ if TYPE_CHECKING:
     from weaviate.data.uuid_ranges import UuidRange
     from weaviate.data.vector_map import Figure, Reducer
     from weaviate.types import ClassName, JsonObject
+
+_LOG = logging.getLogger("weaviate")
 
 T = TypeVar("T")
 B = TypeVar("B", bound="BackgroundThreads[UuidRange | None] | BackgroundTasks[UuidRange | None]")
@@ -107,7 +111,7 @@ class BaseExport(Generic[T, B]):
         weakref.finalize(self, self._bar.close)  # if closed later, the bar may wait for a thread that has ended
         self._advance: Callable[[int], None] | None = None
         self._returned = 0
-        self._has_started = self._is_closed = False
+        self._has_started = self._is_closed = self._is_converted = False
 
     @property
     def position(self) -> str | None:
@@ -177,6 +181,14 @@ class BaseExport(Generic[T, B]):
         self._background.cancel()
         self._bar.close()
 
+    def _start_conversion(self) -> None:
+        """Warn if an earlier conversion or `close` has ended the export. After a loop, the rest may be wanted."""
+        if (self._is_converted and self._returned) or (self._is_closed and self.position is not None):
+            Warnings.export_used_up(self._reader.name)
+        elif self._is_closed and self._returned:
+            _LOG.warning("The result is empty, because the export of %s has returned all objects.", self._reader.name)
+        self._is_converted = True
+
     def _joined(self, tables: Sequence[ArrowTable]) -> ArrowTable:
         """Concatenate the tables. If there are none, return an empty table with the columns of the class."""
         if tables or self._reader.columns is None:
@@ -203,19 +215,21 @@ class Export(BaseExport[T, "BackgroundThreads[UuidRange | None]"]):
         raise StopIteration
 
     def to_dicts(self) -> list[JsonObject]:
-        """Return all objects. See `ObjectBatch.to_dicts`."""
+        """Return all objects that the export has not returned yet. See `ObjectBatch.to_dicts`."""
+        self._start_conversion()
         return [item for batch in self for item in batch.to_dicts()]
 
     def to_arrow(self) -> ArrowTable:
-        """Return all objects as one `pyarrow.Table`. See `ObjectBatch.to_arrow`."""
+        """Return all remaining objects as one `pyarrow.Table`. See `ObjectBatch.to_arrow`."""
+        self._start_conversion()
         return self._joined([batch.to_arrow() for batch in self])
 
     def to_pandas(self) -> pd.DataFrame:
-        """Return all objects as one pandas dataframe."""
+        """Return all remaining objects as one pandas dataframe."""
         return _to_pandas(self.to_arrow())
 
     def to_polars(self) -> pl.DataFrame:
-        """Return all objects as one polars dataframe."""
+        """Return all remaining objects as one polars dataframe."""
         return _to_polars(self.to_arrow())
 
     def plot(
@@ -274,19 +288,21 @@ class AsyncExport(BaseExport[T, "BackgroundTasks[UuidRange | None]"]):
         raise StopAsyncIteration
 
     async def to_dicts(self) -> list[JsonObject]:
-        """Return all objects. See `ObjectBatch.to_dicts`."""
+        """Return all objects that the export has not returned yet. See `ObjectBatch.to_dicts`."""
+        self._start_conversion()
         return [item async for batch in self for item in batch.to_dicts()]
 
     async def to_arrow(self) -> ArrowTable:
-        """Return all objects as one `pyarrow.Table`. See `ObjectBatch.to_arrow`."""
+        """Return all remaining objects as one `pyarrow.Table`. See `ObjectBatch.to_arrow`."""
+        self._start_conversion()
         return self._joined([batch.to_arrow() async for batch in self])
 
     async def to_pandas(self) -> pd.DataFrame:
-        """Return all objects as one pandas dataframe."""
+        """Return all remaining objects as one pandas dataframe."""
         return _to_pandas(await self.to_arrow())
 
     async def to_polars(self) -> pl.DataFrame:
-        """Return all objects as one polars dataframe."""
+        """Return all remaining objects as one polars dataframe."""
         return _to_polars(await self.to_arrow())
 
     async def plot(
