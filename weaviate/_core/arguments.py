@@ -366,7 +366,7 @@ def _numbers(values: list[Any], where: str) -> list[Any]:
             if not _fits_32_bits(value):
                 raise ValueError(f"{where}[{index}] is {value}, a vector must hold finite numbers of 32 bits")
     if set(map(type, values)) <= {float, int}:
-        return values
+        return list(values)  # the caller may change its list before the vector is sent
     return [_number(value, f"{where}[{index}]") for index, value in enumerate(values)]
 
 

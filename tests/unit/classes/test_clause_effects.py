@@ -147,3 +147,24 @@ def test_the_name_on_the_server_wins_over_a_python_name(client, tmp_path):
     rows = client.query.aggregate(models.Dish).with_group_by_filter(["price"]).do()
 
     assert {row[models.Dish.cost] for row in rows} == {1, 10, 90}
+
+
+def test_a_text_is_one_name_in_grouped_properties(query):
+    def text(properties):
+        return query.copy().with_generate(grouped_task="Sum up", grouped_properties=properties).build()
+
+    assert text("menu_text") == text(["menuText"])
+    assert text("") == text([])
+
+
+def test_no_additional_values_keep_the_default_selection(client, query):
+    assert query.with_additional([]).build() == client.query.get(Dish).build()
+    assert query.with_additional("id").build() == "{Get{Dish{_additional{id}}}}"
+
+
+def test_a_query_keeps_a_vector_of_ints_that_the_program_changes(query):
+    vector = [0, 1]
+    query.with_near_vector(vector)
+    vector.reverse()
+
+    assert query.first().price == 1
