@@ -12,6 +12,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate._core.definitions import data_type_of, has_any_index, properties_by_name, section
+from weaviate._core.objects import COMPARISONS, RANGES
 from weaviate._core.server_faults import has_change
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, Words, like_pattern, stopwords_of
 from weaviate._query.conditions import by_uuids, combined, conditions, listed, with_enum_names
@@ -26,7 +27,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 POSITIVE_OPERATORS = frozenset({"ContainsAll", "ContainsAny", "Equal"})
-OPERATORS = POSITIVE_OPERATORS | {"ContainsNone", "NotEqual"}
+OPERATORS = POSITIVE_OPERATORS | RANGES | {"ContainsNone", "NotEqual"}
 """The operators that compare whole values under `exact=True`."""
 
 _TEXT_TYPES = frozenset({"string", "string[]", "text", "text[]"})
@@ -81,6 +82,11 @@ class TextCondition:
             case "Like":
                 pattern = like_pattern("".join(self.values).lower())
                 return any(pattern.fullmatch(text.lower().replace("\n", " ")) for text in self.texts(row))
+            # The words count in their order. So for texts of one word, the result is that of the server.
+            case operator if operator in RANGES:
+                words_in = Analyzer.of(self.definition).tokens
+                limit = words_in("".join(self.values))
+                return any(words and COMPARISONS[operator](words, limit) for words in map(words_in, self.texts(row)))
             case _:
                 return not self.values.isdisjoint(self.texts(row))
 
@@ -257,6 +263,9 @@ def _is_text(clause: JsonObject, owner: JsonObject) -> bool:
     name: str = listed(clause["path"])[-1]
     if _data_type(name, owner) not in _TEXT_TYPES or ("." in name and clause["operator"] == "Like"):
         return False  # uuids and dates also take valueText, and the server reports unknown names
+    if clause["operator"] in RANGES:  # the server gets those that it compares as whole values, or that we can't split
+        tokenization = properties_by_name(owner).get(name, {}).get("tokenization")
+        return tokenization != "field" and tokenization in TOKENIZERS and not is_list(_value(clause))
     if "." in name:
         raise QueryValueError(
             f"exact=True can't compare {name}, because it is in a nested object: "

@@ -99,7 +99,8 @@ def _count_expired(
     where = filters[0] if len(filters) == 1 else combined("Or", *filters)
     try:
         for tenant in (yield from _tenants_to_count(stored, count, version)):
-            count.objects += yield from QueryApi(connection).count(name, tenant, where)
+            # The expiry has the server's bugs, so the count must have them too.
+            count.objects += yield from QueryApi(connection).count(name, tenant, where, as_written=True)
     except WeaviateBaseError as error:
         LOG.info("The objects of %s that expire could not be counted: %s", name, error)
         count.gaps.append(f"the count failed ({error!s:.200})")

@@ -153,3 +153,11 @@ def test_apply_does_not_warn_if_nothing_expires(recwarn):
     Shop().client.schema.apply(ORDER | ttl(90 * DAY))
 
     assert not recwarn
+
+
+@pytest.mark.filterwarnings("ignore::weaviate.warnings.WeaviateWarning")
+def test_a_plan_counts_what_the_server_deletes_for_a_start_before_2001():
+    indexed = {"invertedIndexConfig": {"indexTimestamps": True}}
+    seconds = int((datetime.now(UTC) - datetime(1997, 1, 1, tzinfo=UTC)).total_seconds())
+
+    assert Shop(**indexed).plan(ORDER | indexed | ttl(seconds, "_creationTimeUnix")).expiring_objects == 10

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import expiry_property
+from weaviate._core.objects import COMPARISONS, RANGES
 from weaviate._core.tokenization import TOKENIZERS
 from weaviate._query.conditions import by_uuids, combined, lone_range, read_whole, signed_conditions
 from weaviate._query.exact_texts import OPERATORS, POSITIVE_OPERATORS, ExactFilter, compared_clauses, owner_of
@@ -43,7 +44,8 @@ class OtherTexts(Workaround):
     """Warn before a write reaches or skips an object only because texts are compared by words.
 
     Symptom: the server compares the words of a text, and ignores stop words. So `Equal "a.pdf"` matches "b.pdf",
-    `NotEqual "report.pdf"` skips "manual.pdf", and `Like "Report*"` matches "Annual report".
+    `NotEqual "report.pdf"` skips "manual.pdf", `Like "Report*"` matches "Annual report", and `LessThan "m"` matches
+    "Zoe Adams".
     Remedy: none, because v3 programs rely on that behavior.
     Cost: a cached lookup of the class definition. Unless the tokenization is "field", the client also reads the texts
     of a sample of the matches, and of a sample of the objects that may be skipped.
@@ -69,7 +71,8 @@ class OtherTexts(Workaround):
 
     def _by_words(self, request: ClassRequest) -> list[JsonObject]:
         """Return the conditions that the write leaves to the server."""
-        return compared_clauses(request.where, {"Like"} if request.is_exact else self.triggers)
+        operators = self.triggers - RANGES if self.server.connection.apis.peer.invents_responses else self.triggers
+        return compared_clauses(request.where, {"Like"} if request.is_exact else operators)
 
     def _check(self, request: ClassRequest, classes: dict[str, JsonObject]) -> StageFlow[None]:
         """Warn about the first object for which words and whole texts disagree."""
@@ -137,7 +140,7 @@ class OtherTexts(Workaround):
 
 
 def _is_positive(text: TextCondition) -> bool:
-    return text.clause["operator"] in {*POSITIVE_OPERATORS, "Like"}
+    return text.clause["operator"] in {*POSITIVE_OPERATORS, *RANGES, "Like"}
 
 
 def _selects(text: TextCondition, where: JsonObject) -> bool:
@@ -150,7 +153,7 @@ def _suggests_whole_texts(text: TextCondition) -> bool:
     tokenization, operator = text.definition.get("tokenization"), text.clause["operator"]
     if tokenization == "field":
         return False
-    if operator in {"Equal", "NotEqual"} or (operator == "Like" and re.search(r"[*?]", "".join(text.values))):
+    if operator in COMPARISONS or (operator == "Like" and re.search(r"[*?]", "".join(text.values))):
         return True
     if tokenization in {"lowercase", "whitespace"}:
         return any(len(value.split()) != 1 for value in text.values)

@@ -1,0 +1,142 @@
+"""Ranges of times that the server compares as texts: timestamps, and dates that are stored in a text property."""
+
+from __future__ import annotations
+
+import re
+import time
+from typing import TYPE_CHECKING
+
+from weaviate._core import server_faults
+from weaviate._core.definitions import properties_by_name
+from weaviate._core.objects import RANGES, date_nanoseconds
+from weaviate._core.time_to_live import TIMESTAMPS
+from weaviate._core.tokenization import TOKENIZERS
+from weaviate._query.class_request import ALL_KINDS
+from weaviate._query.conditions import conditions, listed, property_of, replaced
+from weaviate._query.exact_texts import owner_of
+from weaviate._query.workaround import Workaround, rows_of
+from weaviate.exceptions import QueryValueError
+from weaviate.gql.validation import is_date
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from weaviate._query.class_request import ClassRequest, Rows
+    from weaviate._query.staged_query import StageFlow
+    from weaviate._query.workaround import WorkaroundFlow
+    from weaviate.types import JsonObject
+
+_RIGHT_SECONDS = range(10**9, 10**10)
+"""The times whose milliseconds have 13 digits: from September 2001 to November 2286."""
+
+_DAY = re.compile(r"\d{4}[-/.]\d\d\b")
+
+
+class FarTimestamps(Workaround):
+    """Compare the creation or update time correctly with a date such as 2000-01-01.
+
+    Symptom: the server compares the milliseconds as texts, and "946684800000" sorts after today's. So no object is
+    newer than 2000-01-01, and every object is older. Dates after 2286 can count as past.
+    Remedy: compare with 1970 or 2262 instead. No object was written between that date and the given one.
+    Cost: none.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher.go#L853
+    """
+
+    name = "a timestamp before September 2001 or after 2286"
+    faults = (server_faults.TIMESTAMPS_AS_TEXTS,)
+    kinds = ALL_KINDS
+    triggers = RANGES
+
+    def applies(self, request: ClassRequest) -> bool:
+        if self.server.connection.apis.is_local_mode and int(time.time()) not in _RIGHT_SECONDS:
+            return False  # a test has set the clock, so objects do have such times
+        return bool(_nearer_timestamps(request.where))
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        return rows_of(request.changed(where=replaced(request.where, _nearer_timestamps(request.where))))
+
+
+def _text_ranges(where: JsonObject | None) -> Iterator[tuple[JsonObject, str, str]]:
+    """Yield (condition, last step of its path, key of its value) for each range whose value is a text or a date."""
+    for clause in conditions(where):
+        path = listed(clause.get("path"))
+        if clause.get("operator") in RANGES and len(path) % 2 == 1:
+            yield from ((clause, path[-1], key) for key in server_faults.DATE_KEYS if isinstance(clause.get(key), str))
+
+
+def _nearer_timestamps(where: JsonObject | None) -> list[tuple[JsonObject, JsonObject]]:
+    """Return (condition, replacement) for each range of timestamps whose limit the server compares wrongly."""
+    return [
+        (clause, clause | {key: limit})
+        for clause, name, key in _text_ranges(where)
+        if name in TIMESTAMPS and (limit := _nearer_limit(clause[key]))
+    ]
+
+
+def _nearer_limit(text: str) -> str | None:
+    if re.fullmatch("[1-9][0-9]{0,11}", text):
+        # Programs also pass seconds, microseconds or nanoseconds. As texts, those compare nearly right, so they stay.
+        return None if int(text) in _RIGHT_SECONDS else "0"
+    seconds = (date_nanoseconds(text) or 0) / 10**9 if is_date(text) else 0
+    if 0 < seconds < _RIGHT_SECONDS.start:
+        return "1970-01-01T00:00:00Z"
+    return "2262-01-01T00:00:00Z" if seconds >= _RIGHT_SECONDS.stop else None
+
+
+class DatesAsTexts(Workaround):
+    """Refuse a write by a range of dates on a text that is split into words, and warn about such a read.
+
+    Symptom: auto-schema stores "2025-01-02" as a text, and the server compares its year, month and day as three words.
+    So that text is less than "2024-06-15". GraphQL rejects `valueDate` for a text, but a search message can't say
+    that its value is a date.
+    Remedy: none, because the index has only the words.
+    Cost: a cached lookup of the class definition for `valueText`, and none for `valueDate` on a date.
+    Limit: `valueDate` on a text is noticed only if the client has the definition anyway, as in a job or after an empty
+    result, or if the first result shows the text.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher.go#L869-L942
+    """
+
+    name = "dates that are stored as texts"
+    faults = (server_faults.DATES_AS_TEXTS,)
+    kinds = ALL_KINDS
+    triggers = RANGES
+
+    def applies(self, request: ClassRequest) -> bool:
+        return not self.server.connection.apis.peer.invents_responses and bool(_date_ranges(request.where))
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        if request.kind in {"Read", "Write"}:
+            yield from self._check(request, [])
+            return (yield from rows_of(request))
+        rows = yield from rows_of(request)
+        yield from self._check(request, rows)
+        return rows
+
+    def _check(self, request: ClassRequest, rows: Rows) -> StageFlow[None]:
+        for clause, name, key in _date_ranges(request.where):
+            owner, value = owner_of(clause, request.class_name), clause[key]
+            if key == "valueDate" and not _splits(self.server.cached_class(owner), name, value):
+                shown = listed(rows[0].get(request.key_of(name) or "")) if rows and property_of(clause) else []
+                if not any(isinstance(text, str) and not is_date(text) for text in shown):
+                    continue
+            if request.kind == "Write" and property_of(clause):
+                definition = yield from self.server.definition_if_known()
+            else:
+                definition = yield from self.server.recent_class(owner)
+            if not _splits(definition, name, value):
+                continue
+            if request.kind == "Write":
+                raise QueryValueError(f"Weaviate {server_faults.DATES_AS_TEXTS.about(name, owner)}")
+            self.server.warn_of(server_faults.DATES_AS_TEXTS, name, owner)
+
+
+def _date_ranges(where: JsonObject | None) -> list[tuple[JsonObject, str, str]]:
+    """Return those of `_text_ranges` that compare a property with a value that starts like a date."""
+    ranges = _text_ranges(where)
+    return [(clause, name, key) for clause, name, key in ranges if name not in TIMESTAMPS and _DAY.match(clause[key])]
+
+
+def _splits(definition: JsonObject, name: str, value: str) -> bool:
+    """Return True if the property `name` of a class is a text whose tokenizer splits the value into several words."""
+    tokenizer = TOKENIZERS.get(properties_by_name(definition).get(name, {}).get("tokenization", ""))
+    return tokenizer is not None and len(tokenizer(value)) > 1
