@@ -33,6 +33,14 @@ _MODULE_LISTS = frozenset({"ModuleConfig", "PropertyModuleConfig", "VectorizerCo
 _CASE_SENSITIVE = _MODULE_LISTS | {"ShardingConfig", "VectorIndexConfig"}
 """The sections that servers decode into maps. They decode the others into Go structs, whose keys match in any case."""
 
+_UNCHECKED = frozenset(
+    {"CompressionConfig", "MultivectorConfig", "MuveraConfig", "PropertyVectorizerSettings", "VectorIndexConfig"}
+)
+"""The sections in which servers accept a value of the wrong type, and read it as False or 0.
+
+https://github.com/weaviate/weaviate/blob/v1.39.0/entities/vectorindex/common/config.go#L46-L98
+"""
+
 _MISTAKEN_FOR: Mapping[str, Collection[str]] = {
     "ModuleSettings": (),
     "PropertyVectorizerSettings": ("VectorizerSettings",),
@@ -117,6 +125,20 @@ def unknown_keys(
     """
     reported = {"ObjectTtlConfig"} if only_mistaken else _CLOSED
     return list(_unknown(_Section(keys, kind, definition, owner), reported))
+
+
+def unchecked_values(
+    definition: Mapping[str, Any], kind: str, owner: str, keys: KeyTable
+) -> Iterator[tuple[str, str, Any, str]]:
+    """Yield the kind of section, the key, the value and the place of each setting whose type servers don't check."""
+    waiting = [_Section(keys, kind, definition, owner)]
+    while waiting:
+        section = waiting.pop(0)
+        for key, value in section.given.items():
+            if inner := section.members.get(key):
+                waiting += [section.inner(key, inner, item) for item in (value if is_list_or_tuple(value) else [value])]
+            if section.kind in _UNCHECKED or (section.kind, key) == ("VectorizerSettings", "vectorizeClassName"):
+                yield section.kind, key, value, section.place
 
 
 def with_known_case(value: Any, kind: str, keys: KeyTable) -> Any:

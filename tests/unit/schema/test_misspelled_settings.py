@@ -7,6 +7,7 @@ import pytest
 
 import weaviate
 from tests.support.stand_ins import client_by
+from weaviate.warnings import WeaviateWarning
 
 TITLE = {"name": "title", "dataType": ["text"]}
 
@@ -107,3 +108,42 @@ def test_a_plan_names_the_ignored_setting_of_a_vector():
 
     assert not plan
     assert "ignore distance of the vector a" in str(plan)
+
+
+def with_skip(value):
+    return TITLE | {"moduleConfig": {"text2vec-openai": {"skip": value}}}
+
+
+@pytest.fixture
+def local():
+    with weaviate.Client(":memory:", vectorizer=lambda texts: [[1.0, 2.0]] * len(texts)) as client:
+        yield client.schema
+
+
+@pytest.mark.parametrize("call", ["create_class", "ensure"])
+@pytest.mark.parametrize(
+    ("settings", "message"),
+    [
+        ({"properties": [with_skip("true")]}, "skip='true' in .*Note.title counts as False"),
+        ({"moduleConfig": {"text2vec-openai": {"vectorizeClassName": "false"}}}, "counts as True"),
+        ({"vectorIndexConfig": {"vectorCacheMaxObjects": None}}, "counts as 0"),
+        ({"vectorIndexConfig": {"bq": True}}, "counts as not set"),
+        ({"invertedIndexConfig": {"bm25": {"b": 0.5}}}, "Note lack k1"),
+    ],
+)
+def test_a_value_that_the_server_misreads_warns(local, call, settings, message):
+    with pytest.warns(WeaviateWarning) as caught:
+        getattr(local, call)({"class": "Note", "vectorizer": "text2vec-openai", **settings})
+
+    assert re.search(message, str(caught[0].message))
+
+
+def test_values_with_the_effect_that_they_suggest_do_not_warn(local, recwarn):
+    modules = {"text2vec-openai": {"vectorizeClassName": "true", "dimensions": "2"}}
+    note = {"class": "Note", "vectorizer": "text2vec-openai", "properties": [with_skip("false")]}
+
+    local.create_class(note | {"invertedIndexConfig": {"bm25": {"b": 0, "k1": 1}}, "moduleConfig": modules})
+    local.create_class(local.get("Note") | {"class": "Saved"})
+    local.update_config("Note", {"invertedIndexConfig": {"bm25": {"b": 0.5}}})
+
+    assert not recwarn
