@@ -116,7 +116,8 @@ class ClassPlan:
 
     def __str__(self) -> str:
         title = self.name if self.name == self.stored_as else f"{self.name} (alias of {self.stored_as})"
-        if self.order is not None:
+        is_copied = self.interrupted is not None and self.interrupted.phase == "clean up"  # so nothing was counted
+        if self.order is not None and not is_copied:
             title += f": a copy of {count_text(self.objects)}"
         lines = [(f"  {change.takes:9}", change.text) for change in self.changes]
         lines += [("  * ", text) for text in self.effects]

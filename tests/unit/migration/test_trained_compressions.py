@@ -38,7 +38,7 @@ def note(**compressions):
 class Training(Worker):
     """A server on which the class has a value of the vector `first`. A new class is compressed once it is updated."""
 
-    def __init__(self, way, definition, *, has_enough_vectors=True, looks_compressed=False):
+    def __init__(self, way, definition, *, has_enough_vectors=True, looks_compressed=False, vector=(1, -2)):
         super().__init__(Scene(way), self.respond)
         self.has_enough_vectors = has_enough_vectors
         self.looks_compressed = looks_compressed
@@ -47,7 +47,7 @@ class Training(Worker):
         self.updates = []
         self.client = self.scene.client
         self.client.schema.create_class(definition)
-        self.client.data_object.create({"n": 1}, "Note", uid(1), {"first": [1, 2]})
+        self.client.data_object.create({"n": 1}, "Note", uid(1), {"first": list(vector)})
 
     def respond(self, request, send):
         response = send(request)
@@ -197,7 +197,7 @@ def test_a_class_with_both_kinds_of_vectors_is_trained(way, other, caplog):
     server = Training(way, note(first={}))
     server.client.schema.delete_class("Note")
     server.client.schema.apply(note(first={}) | unnamed)
-    server.client.data_object.create({"n": 1}, "Note", uid(1), {"default": [2, 1], "first": [1, 2]})
+    server.client.data_object.create({"n": 1}, "Note", uid(1), {"default": [2, -1], "first": [1, -2]})
 
     server.migrate(note(first=other) | unnamed | {"vectorIndexConfig": TRAINED["sq"]})
 
@@ -234,3 +234,42 @@ def test_the_rescoring_of_a_flat_index_changes_in_place(kind, setting):
     stored = scene.client.schema.get("Note")
     assert [change.takes for change in plan.changes] == ["call"]
     assert (stored["class"], stored["vectorIndexConfig"][kind][setting]) == ("Note", 4)
+
+
+@each_switch
+@pytest.mark.parametrize("placeholder", [[0.1, 0.1], [0, 0], [1, 0], [-1, -1]], ids=str)
+def test_sq_is_not_trained_on_a_placeholder(way, placeholder, caplog):
+    server = Training(way, note(first={}), vector=placeholder)
+
+    server.migrate(note(first=TRAINED["sq"]))
+
+    assert server.updates == []
+    assert ADVICE.format(server.successor) in caplog.text
+
+
+@pytest.mark.parametrize("others", [[[1, -2]], [[1, number] for number in range(20)]], ids=["signs", "many"])
+def test_sq_is_trained_if_a_placeholder_is_among_real_vectors(others):
+    server = Training("new alias", note(first={}), vector=[0.1, 0.1])
+    for vector in others:
+        server.client.data_object.create({"n": 2}, "Note", vector={"first": vector})
+
+    server.migrate(note(first=TRAINED["sq"]))
+
+    assert server.is_trained()
+
+
+def test_sq_that_was_trained_on_few_vectors_is_trained_again():
+    server = Training("new alias", note(first=TRAINED["sq"]), vector=[1, 2])
+
+    server.migrate(note(first=TRAINED["sq"]))
+
+    assert server.is_trained()
+
+
+@pytest.mark.parametrize("other", [{"bq": ON}, RQ], ids=["bq", "rq"])
+def test_pq_is_not_required_if_another_vector_made_the_source_look_compressed(other):
+    server = Training("new alias", note(first=TRAINED["pq"], second=other), has_enough_vectors=False)
+
+    server.migrate(note(first=TRAINED["pq"], second={kind: {"enabled": False} for kind in other}))
+
+    assert not server.is_trained()
