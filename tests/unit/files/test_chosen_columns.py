@@ -375,3 +375,22 @@ def test_a_content_with_an_empty_string_replaces_the_object_from_before_null_app
     books.load(rows, uuid="content", columns=["name", "team"], null="")
 
     assert properties(books) == [{"name": "a"}]
+
+
+def test_columns_can_be_an_iterator(books):
+    books.client.batch.import_objects(PEOPLE, "Book", columns=iter(["name"]))
+
+    assert [item["properties"] for item in books.client.data_object.iterate("Book")] == [{"name": "Ada"}]
+
+
+def test_empty_columns_get_a_note(books, caplog):
+    books.client.batch.import_objects(PEOPLE, "Book", columns=[])
+
+    assert "all columns are stored" in caplog.text
+
+
+@pytest.mark.parametrize("null", [["NULL", "n/a"], -999])
+def test_null_must_be_a_string_or_nan(books, null):
+    with pytest.raises(TypeError, match="null must be one string"):
+        books.client.batch.import_objects(PEOPLE, "Book", null=null)
+    books.client.batch.import_objects(PEOPLE, "Book", null=float("nan"))
