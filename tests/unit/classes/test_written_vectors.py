@@ -150,3 +150,22 @@ def test_the_removal_of_a_source_text_stays_unsaved_if_only_its_placeholder_was_
     client.batch.update_objects("Reply", [reply], tenant="north")
 
     assert client.data_object.get_by_id(ONE, class_name="Reply", tenant="north")["properties"] == {}
+
+
+@pytest.mark.parametrize("module", ["none", MODULE])
+@pytest.mark.parametrize("vector", [None, NEW])
+@pytest.mark.parametrize("call", ["create", "upsert", "batch"])
+def test_a_copy_without_the_own_vectors_that_were_read_is_logged(client, caplog, module, vector, call):
+    reply = read_reply(client, module)
+    client.data_object.replace(reply, upsert=True)
+    assert not caplog.text
+
+    if call == "create":
+        client.data_object.create(reply, vector=vector, tenant="south")
+    elif call == "upsert":
+        client.data_object.replace(reply, vector=vector, tenant="south", upsert=True)
+    else:
+        with client.batch as batch:
+            batch.add_data_object(reply, vector=vector, tenant="south")
+
+    assert ("without the vectors" in caplog.text) == (module == "none" and vector is None)

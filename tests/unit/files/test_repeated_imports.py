@@ -1,7 +1,9 @@
 """A repeated import stores nothing twice, and with `if_exists="skip"` sends only the new rows."""
 
 import asyncio
+import datetime
 
+import pydantic
 import pytest
 
 import weaviate
@@ -126,3 +128,18 @@ def test_a_misspelled_option_is_named(books):
     assert warned[0].filename.endswith("inputs.py")
     with pytest.raises(ValueError, match='"replace" or "skip", \'ignore\' was given'):
         books.load([{"isbn": "a"}], if_exists="ignore")
+
+
+def test_a_set_of_a_model_has_the_same_order_in_every_process(client):
+    class Shift(pydantic.BaseModel):
+        tags: set[str]
+        starts: set[datetime.datetime]
+
+    tags = ["moon", "reef", "salt", "sea", "tide", "wave", "wind"]
+    shift = Shift(tags=tags, starts={datetime.datetime(2026, month, 1, tzinfo=datetime.UTC) for month in range(1, 7)})
+    starts = list(shift.model_dump()["starts"])  # their order is fixed already, and stored uuids depend on it
+
+    for row in shift, {"tags": tags, "starts": starts}:
+        client.batch.import_objects([row], "Shift", uuid="content")
+
+    assert [item["properties"]["tags"] for item in client.data_object.iterate("Shift")] == [tags]

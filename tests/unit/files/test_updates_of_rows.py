@@ -221,3 +221,48 @@ def test_an_update_by_a_filter_leaves_the_value_too(books):
     result = update(books, {"note": "-"}, all_objects=True, null="-")
 
     assert (result.unchanged, books.column("note")) == (1, ["fragile"])
+
+
+@pytest.mark.parametrize("form", ["iterrows", "records"])
+def test_an_empty_cell_in_a_single_row_of_pandas_keeps_the_value(client, form):
+    before = {"title": "a", "due": "2020-01-01T00:00:00Z"}
+    client.data_object.create(before, "Task", A)
+    frame = pandas.DataFrame({"id": [A], "title": ["b"], "due": pandas.to_datetime([None], utc=True)})
+    rows = frame.to_dict("records") if form == "records" else (row for _, row in frame.iterrows())
+
+    client.batch.update_objects("Task", rows)
+
+    assert client.data_object.get_by_id(A, class_name="Task")["properties"] == before | {"title": "b"}
+
+
+class Details(pydantic.BaseModel):
+    isbn: str = ""
+
+
+class Change(pydantic.BaseModel):
+    title: str
+    tags: list[str] = []
+    details: Details = pydantic.Field(default_factory=Details)
+    notes: list[str] = pydantic.Field(default_factory=lambda: ["default"])
+
+
+class FilledChange(Change):
+    def model_post_init(self, _):
+        self.tags.append("untagged")
+
+
+def test_an_update_sends_the_defaults_that_the_program_has_changed_in_place(client, caplog):
+    before = {"title": "a", "tags": ["old"], "details": {"isbn": "1"}, "notes": ["old"]}
+    client.data_object.create(before, "Task", A)
+    change = Change(title="a")
+    for untouched in change, FilledChange(title="a"):
+        client.data_object.update(untouched, "Task", A)
+        assert client.data_object.get_by_id(A, class_name="Task")["properties"] == before
+    assert "unset tags of FilledChange" in caplog.text
+
+    change.tags.append("new")
+    change.details.isbn = "2"
+    client.batch.update_objects("Task", [change], uuid=lambda _: A)
+
+    changed = {"tags": ["new"], "details": {"isbn": "2"}}
+    assert client.data_object.get_by_id(A, class_name="Task")["properties"] == before | changed
