@@ -5,11 +5,12 @@ import gc
 import itertools
 import random
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import asynccontextmanager, suppress
+from contextlib import aclosing, asynccontextmanager, suppress
 from dataclasses import replace
 
 import pytest
 
+import weaviate
 from tests.unit.batch.fault_server import AsyncServer, async_batch_on
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.util import generate_uuid5
@@ -333,3 +334,45 @@ def test_several_event_loops_share_a_batch():
 
     assert {uuid for _, _, uuid in server.faults.objects} == added
     assert batch.snapshot().stored == 1600
+
+
+async def ingest(client):
+    async with client.batch as batch:
+        for number in itertools.count():
+            yield await batch.add_data_object({"n": number}, "Article")
+
+
+def test_an_async_generator_that_is_closed_sends_its_queue(caplog):
+    async def main():
+        async with weaviate.AsyncClient(":memory:") as client:
+            async with aclosing(ingest(client)) as progress:
+                uuid = await anext(progress)
+            return await client.data_object.exists(uuid, class_name="Article")
+
+    assert asyncio.run(main())
+    assert not caplog.text
+
+
+def test_an_async_generator_that_a_canceled_task_closes_ends_at_once(caplog):
+    async def main():
+        async with weaviate.AsyncClient(":memory:") as client:
+            with suppress(TimeoutError):
+                async with timeout_after_turns(), aclosing(ingest(client)) as progress:
+                    await anext(progress)
+                    await asyncio.Event().wait()
+            return await client.schema.exists("Article")
+
+    assert not asyncio.run(main())
+    assert "1 item(s) of the batch were not stored" in caplog.text
+
+
+def test_an_async_generator_that_outlives_its_client_logs_the_loss(caplog):
+    async def main():
+        async with weaviate.AsyncClient(":memory:") as client:
+            progress = ingest(client)
+            await anext(progress)
+        await progress.aclose()
+
+    asyncio.run(main())
+
+    assert "contextlib.aclosing" in caplog.text

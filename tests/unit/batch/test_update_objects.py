@@ -1,6 +1,7 @@
 """`batch.update_objects`: kinds of rows, order, faults of the server, and interruptions."""
 
 import asyncio
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from itertools import count
 from uuid import UUID
@@ -15,6 +16,7 @@ import pytest
 import weaviate
 from tests.support.stand_ins import META, URL, AsyncTransport, ScriptedLocalMode, answer
 from tests.typing.typed_library import Article
+from weaviate.batch.failures import log_overtaken_queue
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException, WeaviateConnectionError
 from weaviate.local import HashingVectorizer
 
@@ -390,3 +392,50 @@ def test_a_removed_text_leaves_the_vector_if_a_number_changes_too():
 
         updated, without_note = client.data_object.iterate("Article", include=["vector"])
     assert updated["vector"] == pytest.approx(without_note["vector"])
+
+
+def test_an_update_reaches_the_objects_that_its_block_has_queued(client):
+    with client.batch as batch:
+        batch.add_data_object({"title": "c"}, "Article", C)
+        batch.update_objects("Article", {"title": "new"}, all_objects=True)
+
+    assert values(client) == ["new"] * 3
+
+
+def test_an_update_leaves_the_queue_of_another_thread_alone(client):
+    with client.batch as batch, ThreadPoolExecutor(1) as pool:
+        batch.add_data_object({"title": "c"}, "Article", C)
+        pool.submit(client.batch.update_objects, "Article", [{"id": A, "title": "new"}]).result()
+
+        assert values(client) == ["new", "b"]
+
+
+def test_an_update_in_a_callback_leaves_the_queue_alone(client):
+    seen = []
+
+    def mark(results):
+        if results[0]["id"] == A:
+            client.batch.add_data_object({"title": "c"}, "Article", C)
+            client.batch.update_objects("Article", [{"id": A, "title": "new"}])
+            seen.extend(values(client))
+
+    with client.batch(batch_size=10, callback=mark) as batch:
+        batch.add_data_object({"title": "a"}, "Article", A)
+        batch.flush()
+
+    assert seen == ["new", "b"]
+
+
+@pytest.mark.parametrize("call", ["import", "upsert"])
+def test_a_job_that_may_create_the_targets_of_the_queue_goes_first_and_logs_that(client, caplog, call):
+    log_overtaken_queue.cache_clear()
+    rows = [{"id": A, "title": "new"}]
+    with client.batch as batch:
+        batch.add_data_object({"title": "c"}, "Article", C)
+        if call == "import":
+            batch.import_objects(rows, "Article")
+        else:
+            batch.update_objects("Article", rows, upsert=True)
+
+        assert values(client) == ["new", "b"]
+    assert "call flush() first" in caplog.text
