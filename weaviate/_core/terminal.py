@@ -26,10 +26,26 @@ _VARIABLE_NAME = re.compile(r"[A-Z]{1,12}\d?(_[A-Z]{0,12}\d?)*")
 HEADER_HELP = "a header to send; can be repeated. $VARIABLE in the value is read from the environment"
 
 
+class _StoreLast(argparse.Action):
+    """Stores the value of an option that can't be repeated, and warns if that drops an earlier value."""
+
+    def __call__(
+        self, parser: argparse.ArgumentParser, namespace: Any, values: Any, option_string: str | None = None
+    ) -> None:
+        earlier = getattr(namespace, self.dest, self.default)
+        if earlier not in (self.default, values):
+            sys.stderr.write(f"{parser.prog}: warning: {option_string} is repeated, and only its last value counts\n")
+        setattr(namespace, self.dest, values)
+
+
 class CommandParser(argparse.ArgumentParser):
     """An argument parser that hides the values of options such as `--api-key` in its errors, which may be logged."""
 
     _given: Sequence[str] = ()
+
+    def __init__(self, **options: Any) -> None:
+        super().__init__(**options)
+        self.register("action", None, _StoreLast)  # for each argument that names no action
 
     def parse_known_args(self, args: Iterable[str] | None = None, namespace: Any = None) -> Any:  # pyright: ignore[reportIncompatibleMethodOverride]
         """Parse the arguments, and keep them for `without_secrets`."""
