@@ -10,7 +10,7 @@ from weaviate.connect.base_connection import BaseConnection, encode_body
 from weaviate.connect.encoding import ServerUrl, check_call_path, encode_query
 from weaviate.connect.flow import drive, drive_async, respond
 from weaviate.connect.header_functions import HeaderSupply
-from weaviate.connect.operations import decode_object, typed_result
+from weaviate.connect.operations import decode_object, typed_result, without_unset
 from weaviate.connect.repeatable import is_repeatable
 from weaviate.connect.startup import META, wait_until_ready
 from weaviate.connect.transport import Request, Timeouts
@@ -228,7 +228,7 @@ class RestTransport:
 
     def execute(self, operation: Operation[T]) -> T:
         """Send an operation and return its typed result. Raises if the status is not one of `operation.success`."""
-        return self._connection.run(typed_result(operation))
+        return self._connection.run(typed_result(without_unset(operation)))
 
 
 class AsyncRestTransport:
@@ -239,4 +239,4 @@ class AsyncRestTransport:
 
     async def execute(self, operation: Operation[T]) -> T:
         """Send an operation and return its typed result. Raises if the status is not one of `operation.success`."""
-        return await self._connection.run(typed_result(operation))
+        return await self._connection.run(typed_result(without_unset(operation)))

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import datetime
+from enum import Enum
 from functools import cache
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, TypeVar
@@ -19,7 +20,7 @@ from weaviate.exceptions import (
     UnauthorizedException,
     UnexpectedStatusCodeException,
 )
-from weaviate.types import is_list, is_object
+from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -125,13 +126,17 @@ def _operation_class() -> type[Operation[Any]]:
 
 
 def amended(
-    operation: Operation[T], *, path: str | None = None, query: dict[str, QueryValue | None] | None = None
+    operation: Operation[T],
+    *,
+    path: str | None = None,
+    query: dict[str, QueryValue | None] | None = None,
+    body: object = None,
 ) -> Operation[T]:
-    """Return a copy of a generated operation with another path, or with additional query parameters."""
+    """Return a copy of a generated operation with another path or body, or with additional query parameters."""
     from weaviate_rest.operation import Operation
 
     more = {name: value for name, value in (query or {}).items() if value is not None}
-    if not more and path is None:
+    if not more and path is None and body is None:
         return operation
     return Operation(
         operation_id=operation.operation_id,
@@ -140,10 +145,31 @@ def amended(
         path_values=operation.path_values,
         query={**operation.query, **more},
         headers=operation.headers,
-        body=operation.body,
+        body=operation.body if body is None else body,
         success=operation.success,
         parse=operation.parse,
     )
+
+
+def without_unset(operation: Operation[T]) -> Operation[T]:
+    """Return an operation whose dicts omit `UNSET`, as models do. It would be encoded as the text "UNSET"."""
+    return amended(operation, body=_present(operation.body))
+
+
+def _present(value: Any) -> Any:
+    if isinstance(value, (str, int, float, Enum)):
+        return value
+    if is_mapping(value):
+        return {key: _present(item) for key, item in value.items() if not _is_unset(item)}
+    if is_list_or_tuple(value):
+        is_vector = bool(value) and isinstance(value[0], float)
+        return value if is_vector else [_present(item) for item in value]
+    return _present(value.to_dict()) if hasattr(value, "to_dict") else value  # a model can hold a dict
+
+
+def _is_unset(value: object) -> bool:
+    # Each regenerated package has its own `UNSET`. A user's enum with this value is truthy.
+    return isinstance(value, Enum) and value.value == "UNSET" and not value
 
 
 def expect(response: Response, context: str, *statuses: int) -> Response:

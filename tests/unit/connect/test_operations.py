@@ -1,5 +1,6 @@
 """Generated operations, and the checks of their responses."""
 
+import enum
 import importlib
 import pkgutil
 import subprocess
@@ -12,6 +13,7 @@ import weaviate_rest.api
 import weaviate_rest.operations
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from weaviate_rest import UNSET
 from weaviate_rest.models import Meta, Object, Schema
 
 from tests.support.stand_ins import UUID, ScriptedTransport, answer, client_of, connection_over
@@ -260,6 +262,19 @@ def test_whatever_json_comes_only_the_typed_error_is_raised(parse, value):
         transport.execute(operation)
     except ResponseCannotBeDecodedException as error:
         assert error.status_code == 200
+
+
+def test_a_dict_omits_unset_as_a_model_does():
+    client, server = client_of()
+    own = enum.Enum("Unset", {"UNSET": "UNSET"}).UNSET
+    values = {"a": UNSET, "b": [{"c": UNSET}], "text": "UNSET", "own": own, "none": None, "list": [0.5]}
+
+    client.rest.objects.create(body={"class": "Note", "tenant": UNSET, "properties": values})
+    client.rest.objects.create(body=Object(class_="Note", properties=values))
+
+    sent = {"b": [{}], "text": "UNSET", "own": "UNSET", "none": None, "list": [0.5]}
+    assert server.bodies == [{"class": "Note", "properties": sent}] * 2
+    assert values["a"] is UNSET
 
 
 def test_the_client_s_facade():
