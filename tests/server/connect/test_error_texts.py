@@ -234,6 +234,7 @@ def test_limits_of_the_server(limited):
         ("cohere", 429, {"message": "this key is limited to 1000 calls / month"}, 0),
         ("cohere", 502, "<html>", LONG_WAITS),
         ("cohere", 500, {"message": "oops"}, SHORT_WAITS),
+        ("cohere", 500, {"message": "input (902 tokens) is too large to process"}, 0),
         ("cohere", 401, {"message": "invalid api token"}, 0),
         ("weaviate", 429, {"detail": "Too many requests"}, LONG_WAITS),
         ("weaviate", 503, "unavailable", LONG_WAITS),

@@ -96,18 +96,18 @@ def test_the_waits_can_be_turned_off(settings):
 class Strict(FaultServer):
     """Rejects all objects of a request that has one of these numbers."""
 
-    def __init__(self, refused, status=400):
+    def __init__(self, refused, status=400, text="the text is too long"):
         super().__init__()
-        self.refused, self.reason = set(refused), f"{PROVIDER}{status} error: the text is too long"
+        self.refused, self.reason = set(refused), f"{PROVIDER}{status} error: {text}"
 
     def _store(self, item):
         is_rejected = any(each["properties"]["n"] in self.refused for each in self.batches[-1])
         return _result(item, self.reason) if is_rejected else super()._store(item)
 
 
-@pytest.mark.parametrize("status", [400, 413])
-def test_one_text_that_a_provider_refuses_fails_one_object(status):
-    server = Strict([0, 1, 77, 299], status)
+@pytest.mark.parametrize("reply", [(400,), (413,), (500, "input (902 tokens) is too large to process")])
+def test_one_text_that_a_provider_refuses_fails_one_object(reply):
+    server = Strict([0, 1, 77, 299], *reply)
 
     with batch_on(server, callback=None) as batch:
         for number in range(300):
