@@ -16,9 +16,9 @@ from weaviate.backup.backup import (
     _chosen_users,
     _info,
     _run,
+    _send_backup,
     _status,
     names_in_backup,
-    names_on_server,
     send_with_stored_names,
 )
 from weaviate.backup.backup_options import (
@@ -77,7 +77,7 @@ class AsyncBackup:
         if include_users is not None:
             body["includeUsers"] = _chosen_users(include_users, self._connection.server_version)
         body = with_extra_body(body, options.get("extra_body"))
-        start = send_with_stored_names(partial(operations.backups_create.build, storage), body, names_on_server)
+        start = _send_backup(self._connection, partial(operations.backups_create.build, storage), body)
         status = operations.backups_create_status.build(storage, name, **location_of(options))
         wait = check_type(wait_for_completion, bool, "wait_for_completion")
         return cast(

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass, fields
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 
 from weaviate._core.arguments import check_type, class_name_of, type_name
 from weaviate.connect.operations import require_server
+from weaviate.types import is_text
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from weaviate.types import ClassName, JsonObject
@@ -77,7 +80,7 @@ class Permissions:
 
     Names are patterns: "*" matches all, and "Article*" matches names that start with "Article". Apart from the star,
     servers read a name as a regular expression. An empty name or None raises an error, because servers would treat
-    both as "*". Only `nodes` accepts None.
+    both as "*". Only `nodes` accepts None. A text in braces is a wildcard too, so granting such a name warns.
 
     >>> Permissions.data("Note", tenant="anna", read=True)
     [Permission(action='read_data', class_name='Note', tenant='anna')]
@@ -250,6 +253,17 @@ def permission_bodies(permissions: Any, server_version: str) -> list[JsonObject]
     if isinstance(permissions, (str, dict)) or not hasattr(permissions, "__iter__"):
         raise TypeError(f'expected permissions such as Permissions.data("Article", read=True), {kind} was given')
     return [body for item in permissions for body in permission_bodies(item, server_version)]
+
+
+def granted_bodies(permissions: Any, server_version: str) -> list[JsonObject]:
+    """Return `permission_bodies` for a call that grants them, and warn of names with braces."""
+    bodies = permission_bodies(permissions, server_version)
+    names = [name for body in bodies for name in body.get(_subject(body["action"]), {}).values() if is_text(name)]
+    for name in dict.fromkeys(names):
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/auth/authorization/rbac/model.go#L361
+        if re.search(r"\{[^/]+\}", name):
+            Warnings.braces_in_permission(name)
+    return bodies
 
 
 def _body(permission: Permission, server_version: str) -> JsonObject:

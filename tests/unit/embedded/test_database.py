@@ -522,3 +522,16 @@ def test_a_failed_start_has_no_key_of_a_provider_in_its_frames(binary, options, 
 
     frames = traceback.walk_tb(caught.value.__cause__.__traceback__)
     assert [frame.f_code.co_name for frame, _ in frames if "s3cr3t" in repr(frame.f_locals)] == []
+
+
+@pytest.mark.usefixtures("binary")
+@pytest.mark.parametrize(("folder", "is_logged"), [("other", True), ("data", False)])
+def test_an_overridden_folder_is_logged(options, tmp_path, folder, is_logged, monkeypatch, caplog):
+    (tmp_path / folder).mkdir()
+    monkeypatch.setenv("PERSISTENCE_DATA_PATH", str(tmp_path / folder))
+    database = EmbeddedDB(options)
+
+    database.start()
+    database.stop()
+
+    assert ("because of PERSISTENCE_DATA_PATH" in caplog.text) == is_logged

@@ -5,7 +5,8 @@ import pytest
 
 from tests.support.stand_ins import client_of
 from weaviate.exceptions import UnexpectedStatusCodeException
-from weaviate.rbac import Permissions
+from weaviate.rbac import Permission, Permissions
+from weaviate.warnings import WeaviateWarning
 
 FORBIDDEN = httpx.Response(403, json={"error": [{"message": "forbidden"}]})
 
@@ -23,6 +24,34 @@ def test_only_older_servers_get_a_request_for_each_removed_permission(version, s
     parts = [body["permissions"] for body in server.bodies]
     assert [len(part) for part in parts] == sizes
     assert [each["action"] for part in parts for each in part] == ["create_data", "delete_data"]
+
+
+@pytest.mark.parametrize(("call", "status"), [("create", 201), ("add_permissions", 200)])
+@pytest.mark.parametrize(
+    "permissions",
+    [
+        Permissions.data("Note", tenant="user-{user_id}", read=True, update=True),
+        Permissions.tenants("Note", tenant="t[0-9]{3}", read=True),
+        Permission("read_data", "Note", tenant="{tenant}"),
+        Permissions.nodes("{name}"),
+    ],
+)
+def test_granting_a_name_with_braces_warns_once(call, status, permissions):
+    client, _ = client_of(httpx.Response(status))
+
+    with pytest.warns(WeaviateWarning, match="braces as a wildcard") as caught:
+        getattr(client.roles, call)("reader", permissions)
+
+    assert len(caught) == 1
+
+
+@pytest.mark.filterwarnings("error")
+def test_a_name_with_braces_is_checked_and_removed_without_a_warning():
+    client, _ = client_of(httpx.Response(200, json=True), httpx.Response(200))
+    wide = Permissions.data("Note", tenant="{tenant}", read=True)
+
+    assert client.roles.has_permissions("reader", wide)
+    client.roles.remove_permissions("reader", wide)
 
 
 def test_a_built_in_role_has_the_permissions_that_the_server_lists():
