@@ -8,6 +8,8 @@ import weaviate
 from tests.search.modules import embedding
 from tests.support.servers import NEWEST, since
 from tests.support.stand_ins import answer, serving
+from weaviate._core.definitions import omit
+from weaviate.data import kept_vectors
 from weaviate.util import generate_uuid5
 
 A, OWN = generate_uuid5("a"), [1.0, 2.0, 3.0, 4.0]
@@ -111,6 +113,69 @@ def test_the_only_text_of_a_vector_is_removed(notes, tenant):
 
     assert notes.read()["properties"].keys() == {"title", "views"}
     assert OWN not in notes.read().get("vectors", {}).values()
+
+
+@pytest.mark.parametrize("key", ["note", "Note"])
+@pytest.mark.parametrize("tenant", [None, "anna"])
+def test_the_update_of_one_object_takes_a_removed_text_out_of_the_vector(notes, tenant, key):
+    notes.create(tenant, head=["title"], body=["note", "title"])
+
+    notes.client.data_object.update({key: None}, "Note", A, tenant=tenant)
+
+    assert notes.provider.paid == [["tides"]]
+    assert "note" not in notes.read()["properties"]
+    assert [name for name, vector in notes.read()["vectors"].items() if vector != OWN] == ["body"]
+
+
+@pytest.mark.parametrize("tenant", [None, "anna"])
+def test_an_update_does_not_undo_the_vector_of_another_writer_in_silence(notes, tenant, monkeypatch, caplog):
+    notes.create(tenant, head=["title"])
+    send, others = kept_vectors.update_object, [{"title": "waves"}]
+
+    def after_another_writer(apis, body, *rest):
+        if others:
+            yield from send(apis, omit(body, "vectors") | {"properties": others.pop()}, {}, None)
+        yield from send(apis, body, *rest)
+
+    monkeypatch.setattr(kept_vectors, "update_object", after_another_writer)
+    notes.update({"note": "public"})
+
+    assert notes.read()["properties"]["note"] == "public"
+    if tenant:
+        assert notes.read()["vectors"]["head"] == pytest.approx(embedding("waves"))
+    else:
+        assert f"Another writer changed a text of Note {A}" in caplog.text
+
+
+def test_a_text_is_removed_although_the_provider_refuses_the_object(notes, caplog):
+    notes.create()
+    notes.client.data_object.update({"title": "overlong"}, "Note", A, vector=OWN)
+    kept_vectors._log.cache_clear()
+
+    notes.client.data_object.update({"note": None}, "Note", A)
+
+    assert "note" not in notes.read()["properties"]
+    assert "stays in the vector" in caplog.text
+
+
+@pytest.mark.parametrize("call", ["create_class", "ensure", "apply"])
+@pytest.mark.parametrize("skip", [False, True])
+def test_a_new_class_says_how_to_keep_dates_and_uuids_out_of_its_vectors(notes, caplog, call, skip):
+    module = {"text2vec-ollama": {"apiEndpoint": notes.provider.url, "vectorizeClassName": False}}
+    own = {"moduleConfig": {"text2vec-ollama": {"skip": skip}}}
+    properties = [{"name": "title", "dataType": ["text"]}]
+    properties += [{"name": "day", "dataType": ["date"], **own}, {"name": "owners", "dataType": ["uuid[]"], **own}]
+    notes.client.schema.delete_class("Note")
+    kept_vectors._log.cache_clear()
+
+    getattr(notes.client.schema, call)(
+        {"class": "Note", "vectorizer": "text2vec-ollama", "moduleConfig": module, "properties": properties}
+    )
+    notes.client.data_object.create({"title": "tides", "day": "2020-01-02T03:04:05Z", "owners": [A]}, "Note", A)
+    notes.client.data_object.update({"title": "waves"}, "Note", A)
+
+    assert (notes.provider.paid[-1] == ["waves"]) is skip
+    assert ("(day, owners)" in caplog.text) is not skip
 
 
 def test_the_old_vector_in_a_result_of_a_query_does_not_keep_a_new_text_from_being_embedded(notes):

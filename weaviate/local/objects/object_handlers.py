@@ -8,12 +8,19 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
 from weaviate._core.arguments import property_name_of
-from weaviate._core.definitions import is_reference
+from weaviate._core.definitions import is_reference, omit
 from weaviate._core.objects import vector_fields
 from weaviate.local.exchange import LocalResponse, Refusal, ServerError, or_404
 from weaviate.local.json_values import mapping, objects, parse_uuid
 from weaviate.local.objects.beacons import check_uri, classed, parse, require_target
-from weaviate.local.objects.preparation import check_id, class_of, convert_properties, convert_vectors, prepare
+from weaviate.local.objects.preparation import (
+    check_id,
+    class_of,
+    convert_properties,
+    convert_vectors,
+    log_vector_faults,
+    prepare,
+)
 from weaviate.local.storage.columns import shortest
 from weaviate.local.vectorizer import Draft, add_vectors
 
@@ -172,6 +179,7 @@ def replace(server: ServerState, request: LocalRequest) -> LocalResponse:
     partition = collection.partition(tenant)
     previous = or_404(partition.objects.get(id))
     draft = prepare(server, body, may_create=False)
+    log_vector_faults(draft, previous)
     draft.keep_vectors(partition, previous)
     add_vectors(server.vectorizer, [draft])
     stored = server.store.put(collection, tenant, id, draft.properties, draft.vectors)
@@ -205,10 +213,14 @@ def update(server: ServerState, request: LocalRequest) -> LocalResponse:
     for name in [property_name_of(name) for name, value in mapping(body.get("properties")).items() if value is None]:
         properties.pop(name, None)
     draft = Draft(collection, properties, draft.vectors)
+    log_vector_faults(draft, stored, body)
     draft.keep_vectors(partition, stored)
     add_vectors(server.vectorizer, [draft])
     vectors = {**partition.vectors(stored.document), **draft.vectors}
-    server.store.put(collection, tenant, id, properties, vectors)
+    # A vector that has lost its last text goes. Like the server, keep an object's only vector if that text is now "".
+    current = omit(vectors, *(collection.vectorized.keys() - draft.vectors.keys()))
+    is_removal = bool(stored.properties.keys() - properties.keys())
+    server.store.put(collection, tenant, id, properties, current if current or is_removal else vectors)
     return LocalResponse(204)
 
 
