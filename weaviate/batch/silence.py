@@ -13,7 +13,13 @@ from typing import TYPE_CHECKING
 from weaviate._core.definitions import section
 from weaviate._core.hints import with_advice
 from weaviate._server.catalog import visible_class
-from weaviate._server.error_texts import concerns_one_item, is_of_storage, is_shard_refusal, lacks_resources
+from weaviate._server.error_texts import (
+    concerns_one_item,
+    is_half_stored,
+    is_of_storage,
+    is_shard_refusal,
+    lacks_resources,
+)
 from weaviate.batch.outcomes import failed_result
 from weaviate.batch.unclear_outcomes import LOOKUPS_AT_ONCE, count_references, has_object, reference_of
 from weaviate.connect.flow import Together
@@ -169,9 +175,9 @@ def _in_doubt(answers: Sequence[Answer]) -> dict[Item, str]:
 
 
 def _with_errors(answers: Sequence[Answer], missing: Mapping[Item, str]) -> list[Answer]:
-    """Return the answers with the errors from `missing` filled in. Add advice to errors that a full disk may cause."""
+    """Return the answers with the errors from `missing` filled in. Add advice on a full disk or a missing index."""
     reasons = {reason for _, _, reason in answers if reason is not None}
-    texts = {reason: with_advice(reason) if lacks_resources(reason) else reason for reason in reasons}
+    texts = {each: with_advice(each) if lacks_resources(each) or is_half_stored(each) else each for each in reasons}
     corrected: list[Answer] = []
     for item, result, given in answers:
         reason = missing.get(item, given)
