@@ -16,7 +16,6 @@ import pytest
 import weaviate
 from tests.support.stand_ins import META, URL, AsyncTransport, ScriptedLocalMode, answer
 from tests.typing.typed_library import Article
-from weaviate.batch.failures import log_overtaken_queue
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException, WeaviateConnectionError
 from weaviate.local import HashingVectorizer
 
@@ -428,7 +427,6 @@ def test_an_update_in_a_callback_leaves_the_queue_alone(client):
 
 @pytest.mark.parametrize("call", ["import", "upsert"])
 def test_a_job_that_may_create_the_targets_of_the_queue_goes_first_and_logs_that(client, caplog, call):
-    log_overtaken_queue.cache_clear()
     rows = [{"id": A, "title": "new"}]
     with client.batch as batch:
         batch.add_data_object({"title": "c"}, "Article", C)
