@@ -25,6 +25,13 @@ VALUE_KEYS = {"date": "valueDate", "int": "valueInt", "number": "valueNumber"}
 
 _EXACT_BELOW = {"date": 2**63, "int": 2**53}
 _NEED_A_VALUE = RANGES | {"ContainsAll", "ContainsAny", "Equal", "Like"}
+_KNOWN_KEYS = frozenset(
+    {"operands", "operator", "path"}
+    | {"valueBoolean", "valueDate", "valueGeoRange", "valueInt", "valueNumber", "valueString", "valueText"}
+    | {"distance", "geoCoordinates", "latitude", "longitude", "max"}
+)
+"""The keys of filters whose meaning the workarounds know. Generated tables can have more, so they are no source."""
+
 _SOME_VALUES: dict[str, JsonObject] = {
     "date": {"valueDate": "1970-01-01T00:00:00Z"},
     "int": {"valueInt": 0},
@@ -183,6 +190,14 @@ def operators_in(where: Any) -> set[str]:
     if not is_object(where):
         return set()
     return {str(where.get("operator"))}.union(*map(operators_in, listed(where.get("operands"))))
+
+
+def has_unknown_keys(where: Any) -> bool:
+    """Return True if a filter has a key of a newer server, at any depth. The client can't tell what it matches."""
+    if not is_object(where):
+        return False
+    parts = [*listed(where.get("operands")), *filter(is_object, where.values())]
+    return not where.keys() <= _KNOWN_KEYS or any(map(has_unknown_keys, parts))
 
 
 def lone_range(where: Any) -> JsonObject | None:

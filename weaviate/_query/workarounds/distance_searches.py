@@ -69,7 +69,7 @@ class WholeDistance(Workaround[StagedQuery, JsonObject]):
         release = self.server.connection.apis.release
         self._roots, classes = merged_roots(query.ast(), {}, query.operation_name)
         self._searches = [
-            _DistanceSearch(root, request, release, query.asking(self.name))
+            _DistanceSearch(root, request, query.asking(self.name))
             for root, request in classes
             if request.kind == "Get"
             and (has_threshold(request.arguments) or ("hybrid" in request.arguments and release < FIRST_WITH_MESSAGES))
@@ -135,6 +135,9 @@ class _LaterModules:
     @staticmethod
     def fits(query: ClassRequest) -> bool:
         """Return True if a query reranks or has a single prompt, and can be split into a search and a module query."""
+        tasks = {name for item in _paid_fields(query) if item.name == "generate" for name in item.arguments}
+        if not tasks <= {"groupedResult", "singleResult"}:  # an argument of a newer server may belong to either query
+            return False
         is_for_each = any(item.name == "rerank" or "singleResult" in item.arguments for item in _paid_fields(query))
         return is_for_each and len(_additional(query)) == 1 and query.arguments.keys().isdisjoint({"group", "groupBy"})
 
@@ -181,13 +184,12 @@ class _DistanceSearch(SeparateSearch):
     waste calls to a model.
     """
 
-    def __init__(self, root: SelectedField, field: ClassRequest, release: tuple[int, ...], ask: Ask) -> None:
+    def __init__(self, root: SelectedField, field: ClassRequest, ask: Ask) -> None:
         super().__init__(root, field)
         self._ask = ask
         self._offset = field.offset
         self._is_open = asks_for_all(field.arguments)
-        # The filter ContainsAny came with 1.21.
-        self._later = _LaterModules(field) if release >= (1, 21) and _LaterModules.fits(field) else None
+        self._later = _LaterModules(field) if _LaterModules.fits(field) else None
         self._search = field if self._later is None else self._later.search
         is_paid = bool(_paid_fields(self._search))
         is_later_sorted_page = bool(self._offset and "sort" in field.arguments)

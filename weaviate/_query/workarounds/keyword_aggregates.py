@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import has_searchable_index, properties_by_name, section
 from weaviate._core.hints import did_you_mean
+from weaviate._core.objects import without_nulls
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
 from weaviate._query.conditions import combined, condition, listed, narrowed, no_object
 from weaviate._query.workaround import Workaround, rows_of
@@ -29,6 +30,7 @@ class KeywordAggregate(Workaround):
     lookup raises an error.
     Remedy: turn the words of the search into a filter.
     Cost: one lookup of the class definition, and one request for the tokens of each tokenization.
+    Limit: a key or an operator of a newer server raises an error, because the filter can't have its effect.
     """
 
     name = "an aggregate by keywords"
@@ -44,6 +46,11 @@ class KeywordAggregate(Workaround):
             raise QueryValueError(
                 f"an aggregate with bm25 is of all objects that have the words: leave {others[0]} out"
             )
+        if unknown := _unknown_parts(request.arguments["bm25"]):
+            raise QueryValueError(
+                f"an aggregate or count() finds keywords by a filter, which can't apply {unknown[0]}: "
+                "give the search a depth, such as 1000"
+            )
         definition, may_exist = yield from look_up_class(request.class_name, node_first=True)
         if not definition:
             reason = "it does not exist, or you may not read it" if may_exist else "it does not exist"
@@ -55,6 +62,16 @@ class KeywordAggregate(Workaround):
 
 _FIRST_WITH_TOKENS = (1, 37)
 """The first version that has a tokenize endpoint, and whose filters drop stopwords only for `word` tokenization."""
+
+
+def _unknown_parts(search: JsonObject) -> list[str]:
+    """Return the keys of a keyword search that `_keyword_filter` does not read, and an operator that it lacks."""
+    operator = without_nulls(section(search, "searchOperator"))
+    unknown = [f"bm25.{key}" for key in without_nulls(search) if key not in {"properties", "query", "searchOperator"}]
+    unknown += [f"bm25.searchOperator.{key}" for key in operator if key not in {"minimumOrTokensMatch", "operator"}]
+    if operator.get("operator") not in {"And", "AndCross", "Or", None}:
+        unknown.append(f"the operator {operator['operator']}")
+    return unknown
 
 
 def _keyword_filter(search: JsonObject, definition: JsonObject, release: tuple[int, ...]) -> Flow[JsonObject]:

@@ -42,6 +42,7 @@ if TYPE_CHECKING:
 
 _OF_LISTS = frozenset({"after", "consistencyLevel", "limit", "offset", "tenant"})
 _OF_FIRST_PAGES = (_OF_LISTS - {"offset"}) | {"bm25", "nearObject", "nearVector", "sort", "where"}
+_OF_WHOLE_AGGREGATES = frozenset({"groupBy", "limit", "objectLimit", "tenant"})
 
 _MISCOUNTED = frozenset({"IsNull", "WithinGeoRange"})
 """The operators for which a count without workarounds can be too low."""
@@ -90,7 +91,7 @@ class LivingObjects(Workaround):
             yield from self._check_near_object(request, expiry)
         if request.kind == "Get":
             return (yield from self._get(request, expiry))
-        if request.where is None and not request.searches:
+        if request.arguments.keys() <= _OF_WHOLE_AGGREGATES:
             return (yield from self._aggregate_all(request, expiry))
         return (yield from self._with_filter(request, expiry))
 

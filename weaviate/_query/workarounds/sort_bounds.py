@@ -26,6 +26,7 @@ from weaviate._query.conditions import (
     comparable,
     condition,
     has_any_value,
+    has_unknown_keys,
     is_descending,
     narrowed,
     property_of,
@@ -119,6 +120,8 @@ def bound_of_page(
         return None
     name = sorted_by.name
     key = request.keys[0]
+    if has_unknown_keys(request.where) or not key.keys() <= {"order", "path"}:
+        return None  # with the key of a newer server, other values may be on the page
     size = request.limit
     if size is None:
         if expiry_filter(sorted_by.definition):
