@@ -9,6 +9,7 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
+from weaviate._compat.unsorted_sets import UNSORTED_COLUMN
 from weaviate.files.plan.content_uuids import hashed_names
 from weaviate.files.sources.base_source import ROW_ERRORS, Source
 from weaviate.files.sources.excel_sheets import EscapedCell
@@ -52,7 +53,13 @@ class LegacyUuids:
         `names`: other names of the class, such as aliases. Each name gives another uuid.
         `is_converted`: False if the stored values are known to equal the row's values.
         """
-        contents = list(self._older_contents(row, content, is_converted=is_converted))
+        contents: list[JsonObject] = []
+        if UNSORTED_COLUMN in original:  # all earlier releases hashed the row with these values
+            original = original | original[UNSORTED_COLUMN]
+            row = self._plan.edits.edit_row(original)
+            content = self._current.content(row, {}, is_converted=True)
+            contents.append(content)
+        contents += self._older_contents(row, content, is_converted=is_converted)
         if not self._source.has_cells and (self._unselected or original is not row):
             contents.append(self._content_without_options(row, original, content))
         if self._plan.edits.is_null(""):

@@ -143,3 +143,47 @@ def test_a_set_of_a_model_has_the_same_order_in_every_process(client):
         client.batch.import_objects([row], "Shift", uuid="content")
 
     assert [item["properties"]["tags"] for item in client.data_object.iterate("Shift")] == [tags]
+
+
+class Place(pydantic.BaseModel):
+    names: set[str]
+
+
+class Post(pydantic.BaseModel):
+    title: str
+    tags: set[str]
+    days: frozenset[datetime.date]
+    place: Place
+
+
+def with_lists_as_iterated(value):
+    """Return the dump of a model as releases up to 0.20.0 hashed it in this process."""
+    if isinstance(value, dict):
+        return {key: with_lists_as_iterated(item) for key, item in value.items()}
+    return list(value) if isinstance(value, (frozenset, set)) else value
+
+
+@pytest.mark.parametrize("container", [list, iter])
+@pytest.mark.parametrize(
+    "options",
+    [
+        {},
+        {"if_exists": "skip"},
+        {"columns": ["title", "tags"]},
+        {"rename": {"tags": "labels", "place.names": "names"}},
+        {"vector": weaviate.Embed(lambda texts: [[1.0, 0.0]] * len(texts), "title")},
+    ],
+    ids=lambda options: " ".join(options),
+)
+def test_a_model_replaces_the_object_that_was_stored_with_its_sets_unsorted(client, container, options):
+    words = {f"word{number}" for number in range(20)}
+    days = {datetime.date(2026, 1, day) for day in range(1, 20)}
+    post = Post(title="Tides", tags=words, days=days, place=Place(names=words))
+    client.batch.import_objects([with_lists_as_iterated(post.model_dump())], "Post", uuid="content", **options)
+    [before] = client.data_object.iterate("Post")
+
+    result = client.batch.import_objects(container([post]), "Post", uuid="content", **options)
+
+    [after] = client.data_object.iterate("Post")
+    assert not result.failed
+    assert (after["id"], after["properties"].keys()) == (before["id"], before["properties"].keys())
