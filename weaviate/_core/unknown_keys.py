@@ -136,7 +136,8 @@ def unchecked_values(
         section = waiting.pop(0)
         for key, value in section.given.items():
             if inner := section.members.get(key):
-                waiting += [section.inner(key, inner, item) for item in (value if is_list_or_tuple(value) else [value])]
+                items = value if is_list_or_tuple(value) else [value]
+                waiting += [section.inner(key, inner, item) for item in items]
             if section.kind in _UNCHECKED or (section.kind, key) == ("VectorizerSettings", "vectorizeClassName"):
                 yield section.kind, key, value, section.place
 

@@ -263,7 +263,8 @@ def _is_text(clause: JsonObject, owner: JsonObject) -> bool:
     name: str = listed(clause["path"])[-1]
     if _data_type(name, owner) not in _TEXT_TYPES or ("." in name and clause["operator"] == "Like"):
         return False  # uuids and dates also take valueText, and the server reports unknown names
-    if clause["operator"] in RANGES:  # the server gets those that it compares as whole values, or that we can't split
+    if clause["operator"] in RANGES:
+        # The server compares "field" as a whole value already. Some other tokenizations only the server can apply.
         tokenization = properties_by_name(owner).get(name, {}).get("tokenization")
         return tokenization != "field" and tokenization in TOKENIZERS and not is_list(_value(clause))
     if "." in name:

@@ -183,7 +183,9 @@ class BaseExport(Generic[T, B]):
 
     def _start_conversion(self) -> None:
         """Warn if an earlier conversion or `close` has ended the export. After a loop, the rest may be wanted."""
-        if (self._is_converted and self._returned) or (self._is_closed and self.position is not None):
+        was_converted = self._is_converted and self._returned > 0
+        was_closed_early = self._is_closed and self.position is not None
+        if was_converted or was_closed_early:
             Warnings.export_used_up(self._reader.name)
         elif self._is_closed and self._returned:
             _LOG.warning("The result is empty, because the export of %s has returned all objects.", self._reader.name)

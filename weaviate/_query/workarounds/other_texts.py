@@ -71,8 +71,10 @@ class OtherTexts(Workaround):
 
     def _by_words(self, request: ClassRequest) -> list[JsonObject]:
         """Return the conditions that the write leaves to the server."""
-        operators = self.triggers - RANGES if self.server.connection.apis.peer.invents_responses else self.triggers
-        return compared_clauses(request.where, {"Like"} if request.is_exact else operators)
+        if request.is_exact:
+            return compared_clauses(request.where, {"Like"})
+        is_mock = self.server.connection.apis.peer.invents_responses  # which does not expect a sample for a range
+        return compared_clauses(request.where, self.triggers - RANGES if is_mock else self.triggers)
 
     def _check(self, request: ClassRequest, classes: dict[str, JsonObject]) -> StageFlow[None]:
         """Warn about the first object for which words and whole texts disagree."""

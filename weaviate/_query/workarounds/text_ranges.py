@@ -61,7 +61,9 @@ def _text_ranges(where: JsonObject | None) -> Iterator[tuple[JsonObject, str, st
     for clause in conditions(where):
         path = listed(clause.get("path"))
         if clause.get("operator") in RANGES and len(path) % 2 == 1:
-            yield from ((clause, path[-1], key) for key in server_faults.DATE_KEYS if isinstance(clause.get(key), str))
+            for key in server_faults.DATE_KEYS:
+                if isinstance(clause.get(key), str):
+                    yield clause, path[-1], key
 
 
 def _nearer_timestamps(where: JsonObject | None) -> list[tuple[JsonObject, JsonObject]]:
@@ -74,6 +76,7 @@ def _nearer_timestamps(where: JsonObject | None) -> list[tuple[JsonObject, JsonO
 
 
 def _nearer_limit(text: str) -> str | None:
+    """Return a limit with the same matches that the server compares rightly, or None if `text` is such a limit."""
     if re.fullmatch("[1-9][0-9]{0,11}", text):
         # Programs also pass seconds, microseconds or nanoseconds. As texts, those compare nearly right, so they stay.
         return None if int(text) in _RIGHT_SECONDS else "0"
@@ -115,10 +118,10 @@ class DatesAsTexts(Workaround):
     def _check(self, request: ClassRequest, rows: Rows) -> StageFlow[None]:
         for clause, name, key in _date_ranges(request.where):
             owner, value = owner_of(clause, request.class_name), clause[key]
-            if key == "valueDate" and not _splits(self.server.cached_class(owner), name, value):
-                shown = listed(rows[0].get(request.key_of(name) or "")) if rows and property_of(clause) else []
-                if not any(isinstance(text, str) and not is_date(text) for text in shown):
-                    continue
+            # `valueDate` is usually for a date, so it gets a lookup only after a sign that the property is a text.
+            is_suspect = key != "valueDate" or _splits(self.server.cached_class(owner), name, value)
+            if not (is_suspect or _shows_text(request, rows, clause)):
+                continue
             if request.kind == "Write" and property_of(clause):
                 definition = yield from self.server.definition_if_known()
             else:
@@ -128,6 +131,13 @@ class DatesAsTexts(Workaround):
             if request.kind == "Write":
                 raise QueryValueError(f"Weaviate {server_faults.DATES_AS_TEXTS.about(name, owner)}")
             self.server.warn_of(server_faults.DATES_AS_TEXTS, name, owner)
+
+
+def _shows_text(request: ClassRequest, rows: Rows, clause: JsonObject) -> bool:
+    """Return True if the first row has a text that is no date in the property of a condition."""
+    name = property_of(clause)
+    shown = listed(rows[0].get(request.key_of(name) or "")) if rows and name else []
+    return any(isinstance(text, str) and not is_date(text) for text in shown)
 
 
 def _date_ranges(where: JsonObject | None) -> list[tuple[JsonObject, str, str]]:
