@@ -25,7 +25,7 @@ from benchmarks.bench_server import HEADER, Work, Worker, measure
 from benchmarks.harness import ROOT, print_table
 from tests.support import servers
 
-LAST_RELEASE = "97ec2826"
+LAST_RELEASE = "ee59107f"
 
 PROPERTIES = [{"name": "title", "dataType": ["text"]}, {"name": "number", "dataType": ["int"]}]
 WORKS = (
