@@ -159,7 +159,10 @@ class BlobExpression(expressions.Value[R, bytes], _Selectable[R, _Tag_co]): ...
 
 class ReferenceExpression(relations.ReferenceExpression[R, _T], _Filterable[R, _Tag_co], Generic[R, _T, _Tag_co]):
     def on(self, target: _HasPath[R, _T, _Tag_co, _Path_co]) -> _Path_co:
-        """Return the properties of a class that the reference leads to: `Article.has_authors.on(Author).name`."""
+        """Return the properties of a class that the reference leads to: `Article.has_authors.on(Author).name`.
+
+        * `target`: one of the typed classes that the reference leads to.
+        """
 
 # Properties. `_Default` is the tag of the default selection, which lacks blobs and references.
 

@@ -60,8 +60,15 @@ def _real_methods(sources: Sources, kind: str) -> tuple[dict[str, Signature], di
             raise CodegenError(f"{kind}Query.{name} has no types: add it to CLAUSES or to EXEMPT in the clause table")
     return (
         {name: definitions[-1].replaced("VectorName", "str") for name, definitions in by_name.items()},
-        {name: definitions[-1] for name, definitions in typed.items()},
+        {name: _documented(definitions[-1], by_name.get(name)) for name, definitions in typed.items()},
     )
+
+
+def _documented(method: Signature, overridden: list[Signature] | None) -> Signature:
+    """Give an override without a docstring that of its base class, as `help` does."""
+    if method.docstring or not overridden:
+        return method
+    return replace(method, docstring=overridden[-1].docstring)
 
 
 def _typed_class(kind: str, methods: dict[str, Signature], checker: Checker) -> Iterator[str]:
