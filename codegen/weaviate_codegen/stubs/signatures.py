@@ -56,6 +56,11 @@ class Signature:
         return re.split(r"(?<=\.)\s", self.docstring)[0]
 
     @property
+    def lists_arguments(self) -> bool:
+        """True if the docstring has a list with an entry for each argument."""
+        return "\n* `" in self.docstring
+
+    @property
     def call(self) -> str:
         """The name and the parameters with their defaults, without types, for a docstring."""
         untyped = self.typed(**{item.name: "" for item in self.parameters})
@@ -140,8 +145,9 @@ def overloads(signatures: Sequence[Signature], checker: Checker, *, is_override:
     """Yield the lines of a method in a class.
 
     Editors show the docstring of one overload at a time. Only the first has the details, and the last of
-    a clause, which jedi and pyrefly show. No editor reads the stubs for mypy, and pyright shows the docstring of the
-    base class for an override.
+    a clause, which jedi and pyrefly show. A list of arguments is in every overload, because pyright shows the one that
+    fits the call. No editor reads the stubs for mypy, and pyright shows the docstring of the base class for an
+    override.
     """
     distinct = dict.fromkeys(signatures)
     for index, signature in enumerate(distinct):
@@ -151,9 +157,8 @@ def overloads(signatures: Sequence[Signature], checker: Checker, *, is_override:
             yield wrap(f"    {signature}")
             continue
         yield wrap(f"    {str(signature).removesuffix(' ...')}")
-        yield quoted(
-            signature.docstring if index == 0 or signature.self_type == "_Self" else signature.summary, indent=8
-        )
+        has_details = index == 0 or signature.self_type == "_Self" or signature.lists_arguments
+        yield quoted(signature.docstring if has_details else signature.summary, indent=8)
 
 
 def quoted(docstring: str, indent: int) -> str:
