@@ -29,7 +29,7 @@ CLASSES = [
 
 
 def test_each_argument_has_a_line_of_its_own():
-    explained = re.findall(r"^`(\w+)`: \w", HELP, re.MULTILINE)
+    explained = re.findall(r"^\* `(\w+)`: \w", HELP, re.MULTILINE)
 
     assert sorted(explained) == sorted(inspect.signature(weaviate.Client).parameters)
 

@@ -35,12 +35,12 @@ class BackupLocation(TypedDict, total=False):
 class BackupOptions(BackupLocation, total=False):
     """The options of `backup.create`, in addition to `bucket` and `path`.
 
-    `base_backup_id`: make an incremental backup on top of this backup, which a restore then needs too (server 1.36.3
-    and later).
-    `compression`: gzip by default. Zstandard and "NoCompression" need server 1.34.1.
-    `cpu_percentage`: the share of the server's CPUs to use, from 1 to 80.
-    `extra_body`: additional fields of the request body, under the server's names, for options of newer servers.
-    They can be inside "config", but can't replace a field that the method sets.
+    * `base_backup_id`: make an incremental backup on top of this backup, which a restore then needs too (server 1.36.3
+      and later).
+    * `compression`: gzip by default. Zstandard and "NoCompression" need server 1.34.1.
+    * `cpu_percentage`: the share of the server's CPUs to use, from 1 to 80.
+    * `extra_body`: additional fields of the request body, under the server's names, for options of newer servers. They
+      can be inside "config", but can't replace a field that the method sets.
     """
 
     base_backup_id: str | None
@@ -52,12 +52,12 @@ class BackupOptions(BackupLocation, total=False):
 class RestoreOptions(BackupLocation, total=False):
     """The options of `backup.restore`, in addition to `bucket` and `path`.
 
-    `restore_users`, `restore_roles`: replace the server's users or roles by those of the backup (1.31.2 and later).
-    `overwrite_aliases`: point existing aliases back to the restored classes (server 1.32.5 and later).
-    `node_mapping`: the new name of each node, for a cluster with other names.
-    `cpu_percentage`: the share of the server's CPUs to use, from 1 to 80.
-    `extra_body`: additional fields of the request body, under the server's names, for options of newer servers.
-    They can be inside "config", but can't replace a field that the method sets.
+    * `restore_users`, `restore_roles`: replace the server's users or roles by those of the backup (1.31.2 and later).
+    * `overwrite_aliases`: point existing aliases back to the restored classes (server 1.32.5 and later).
+    * `node_mapping`: the new name of each node, for a cluster with other names.
+    * `cpu_percentage`: the share of the server's CPUs to use, from 1 to 80.
+    * `extra_body`: additional fields of the request body, under the server's names, for options of newer servers. They
+      can be inside "config", but can't replace a field that the method sets.
     """
 
     restore_users: bool

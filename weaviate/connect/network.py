@@ -37,14 +37,14 @@ _CERTIFICATE_FIXES = {
 class Network:
     """Settings for connections to Weaviate, identity providers and other servers.
 
-    `proxies`: one URL for all servers, or a dict with the keys "http", "https" and "all". With `trust_env`, the
-    environment variables HTTP_PROXY, HTTPS_PROXY, ALL_PROXY and NO_PROXY apply if `proxies` is None. Keys in the style
-    of requests and httpx, such as "https://" and "https://example.com", work too.
+    * `proxies`: one URL for all servers, or a dict with the keys "http", "https" and "all". With `trust_env`, the
+      environment variables HTTP_PROXY, HTTPS_PROXY, ALL_PROXY and NO_PROXY apply if `proxies` is None. Keys in the
+      style of requests and httpx, such as "https://" and "https://example.com", work too.
 
-    `verify`: True for the certificate authorities of SSL_CERT_FILE, REQUESTS_CA_BUNDLE, CURL_CA_BUNDLE or the operating
-    system, False for no verification, a file or folder of certificates, or an `ssl.SSLContext`.
+    * `verify`: True for the certificate authorities of SSL_CERT_FILE, REQUESTS_CA_BUNDLE, CURL_CA_BUNDLE or the
+      operating system, False for no verification, a file or folder of certificates, or an `ssl.SSLContext`.
 
-    `cert`: a PEM file with certificate and key, or a tuple (certificate, key) or (certificate, key, password).
+    * `cert`: a PEM file with certificate and key, or a tuple (certificate, key) or (certificate, key, password).
     """
 
     def __init__(

@@ -239,11 +239,11 @@ class Export(BaseExport[T, "BackgroundThreads[UuidRange | None]"]):
     ) -> Figure:
         """Draw the vectors as a map, and return a plotly figure. This needs the extra "plot".
 
-        `color`: the property that colors the points.
-        `vector`: the name of the vector, if the class has several.
-        `limit`: the maximum number of points. The rest of the class is not read.
-        `reducer`: an algorithm that places the points instead of PCA, such as `sklearn.manifold.TSNE()` or
-        `umap.UMAP()`.
+        * `color`: the property that colors the points.
+        * `vector`: the name of the vector, if the class has several.
+        * `limit`: the maximum number of points. The rest of the class is not read.
+        * `reducer`: an algorithm that places the points instead of PCA, such as `sklearn.manifold.TSNE()` or
+          `umap.UMAP()`.
         """
         from weaviate.data.vector_map import VectorMap
 

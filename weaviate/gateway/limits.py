@@ -22,11 +22,11 @@ _TOKEN = re.compile(rf"{STRING_COMMENT_OR_VECTOR.pattern}|-?\d[\d.]*(?:[eE][+-]?
 class Limits:
     """Limits of the gateway. A request that is too large gets status 413.
 
-    `max_body_bytes`: the size of any request body.
-    `max_query_bytes`: the size of a body with GraphQL queries.
-    `max_query_tokens`: the number of names, values and brackets in the queries and variables of a request that is
-    translated. A string counts as one token, and so does a long vector.
-    `max_connections`: the number of connections from one process to the server. Further requests wait.
+    * `max_body_bytes`: the size of any request body.
+    * `max_query_bytes`: the size of a body with GraphQL queries.
+    * `max_query_tokens`: the number of names, values and brackets in the queries and variables of a request that is
+      translated. A string counts as one token, and so does a long vector.
+    * `max_connections`: the number of connections from one process to the server. Further requests wait.
     """
 
     max_body_bytes: int = MAX_BODY_BYTES

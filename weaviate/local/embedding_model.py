@@ -32,9 +32,9 @@ _TOKENS_PER_RUN = 4096
 class ModelVectorizer:
     """A vectorizer that runs an embedding model, for semantic search. It needs the extra "model".
 
-    `model`: the name of a model on Hugging Face, or a folder. It must have the files "tokenizer.json" and
-    "onnx/model.onnx" or "model.onnx". It is downloaded once. The default is a 90 MB model for English.
-    `pooling`: how token vectors are combined into one vector. The default comes from the model's files, or is "mean".
+    * `model`: the name of a model on Hugging Face, or a folder. It must have the files "tokenizer.json" and
+      "onnx/model.onnx" or "model.onnx". It is downloaded once. The default is a 90 MB model for English.
+    * `pooling`: how token vectors are combined into one vector. The default comes from the model's files, or is "mean".
 
     The model runs in this process, and texts are not sent anywhere. Long texts are truncated to 512 tokens, unless the
     model's files give another number. Raises `OSError` if the model can't be downloaded, and `ValueError` if it can't

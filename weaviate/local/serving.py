@@ -76,15 +76,15 @@ def serve(
 ) -> Generator[RunningServer]:
     """Run a local server in threads of this process, until the `with` block ends.
 
-    `path`: the file for the data. By default the data is in memory.
-    `vectorizer`: turns a list of texts into a list of vectors, as for `Client`. Without it, `HashingVectorizer` makes
-    the vectors of the classes that name a text2vec module, unless `grpc_port` is None without `production_schema`.
-    `generator`, `reranker`: as for `Client`. The defaults are `echo_generator` and `word_reranker`.
-    `production_schema`: accept classes with replication, a dynamic index, or any module.
-    `port`: the HTTP port. 0 picks a free port.
-    `grpc_port`: the gRPC port, which needs grpcio. 0 picks a free port if grpcio is installed. None turns gRPC off.
-    `allowed_hosts`: names under which browsers may use a server on loopback, besides `localhost` and IP addresses.
-    `env`: settings by the names of the server's environment variables: see `python -m weaviate.local --help`.
+    * `path`: the file for the data. By default the data is in memory.
+    * `vectorizer`: turns a list of texts into a list of vectors, as for `Client`. Without it, `HashingVectorizer` makes
+      the vectors of the classes that name a text2vec module, unless `grpc_port` is None without `production_schema`.
+    * `generator`, `reranker`: as for `Client`. The defaults are `echo_generator` and `word_reranker`.
+    * `production_schema`: accept classes with replication, a dynamic index, or any module.
+    * `port`: the HTTP port. 0 picks a free port.
+    * `grpc_port`: the gRPC port, which needs grpcio. 0 picks a free port if grpcio is installed. None turns gRPC off.
+    * `allowed_hosts`: names under which browsers may use a server on loopback, besides `localhost` and IP addresses.
+    * `env`: settings by the names of the server's environment variables: see `python -m weaviate.local --help`.
 
     If a `ProductionWarning` is raised as an error, as with `-W error`, the client gets an error response with its text.
 
