@@ -98,7 +98,7 @@ def test_check_notes_what_regenerating_an_old_stub_brings(version, note, tmp_pat
 
 
 def test_the_stubs_of_the_package_are_small():
-    assert sum(path.stat().st_size for path in WEAVIATE.rglob("*.pyi")) < 660_000
+    assert sum(path.stat().st_size for path in WEAVIATE.rglob("*.pyi")) < 765_000
 
 
 def generate_with(tmp_path, old, new):

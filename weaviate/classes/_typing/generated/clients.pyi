@@ -56,14 +56,32 @@ class TypedClient(Client[RestT_co]):
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
     ) -> TypedClient[RestT_co]:
-        """Return a copy with other settings that shares connections and credentials."""
+        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
+
+        * `timeout`: seconds for connecting and for reading, as one number or a pair. Default: as in this client.
+        * `headers`: headers that are added to this client's headers. Default: no further headers.
+        * `retry`: a `weaviate.Retry`, or False to turn retries off. Default: as in this client.
+        * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
+          `client.rest` don't use it. Default: as in this client.
+        * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
+
+        The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
     def with_options(
         self, *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
     ) -> Self:
-        """Return a copy with other settings that shares connections and credentials."""
+        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
+
+        * `timeout`: seconds for connecting and for reading, as one number or a pair. Default: as in this client.
+        * `headers`: headers that are added to this client's headers. Default: no further headers.
+        * `retry`: a `weaviate.Retry`, or False to turn retries off. Default: as in this client.
+        * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
+          `client.rest` don't use it. Default: as in this client.
+        * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
+
+        The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
 
 class TenantClient(TypedClient[RestT_co]):
     """The result of `client.with_options(tenant=...)`, for annotations.
@@ -120,14 +138,32 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
     ) -> AsyncTypedClient[AsyncRestT_co]:
-        """Return a copy with other settings that shares connections and credentials."""
+        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
+
+        * `timeout`: seconds for connecting and for reading, as one number or a pair. Default: as in this client.
+        * `headers`: headers that are added to this client's headers. Default: no further headers.
+        * `retry`: a `weaviate.Retry`, or False to turn retries off. Default: as in this client.
+        * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
+          `client.rest` don't use it. Default: as in this client.
+        * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
+
+        The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
     def with_options(
         self, *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
     ) -> Self:
-        """Return a copy with other settings that shares connections and credentials."""
+        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
+
+        * `timeout`: seconds for connecting and for reading, as one number or a pair. Default: as in this client.
+        * `headers`: headers that are added to this client's headers. Default: no further headers.
+        * `retry`: a `weaviate.Retry`, or False to turn retries off. Default: as in this client.
+        * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
+          `client.rest` don't use it. Default: as in this client.
+        * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
+
+        The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
 
 class AsyncTenantClient(AsyncTypedClient[AsyncRestT_co]):
     """The result of `client.with_options(tenant=...)`, for annotations.
