@@ -6,6 +6,7 @@ import sys
 
 import pytest
 
+from tests.releases.releases import releases_with
 from tests.support.paths import ROOT
 from tests.support.tools import output_of
 from tests.typing import checkers
@@ -54,7 +55,8 @@ def test_every_name_that_a_released_stub_uses_resolves(tmp_path):
     """Stubs ignore their own errors, so a name that has moved would become `Any` in silence."""
     pytest.importorskip("mypy")
     stubs = {
-        f"names_{stub.parent.name.replace('.', '_')}.py": stub for stub in ROOT.glob("tests/releases/*/library.pyi")
+        f"names_{release.version.replace('.', '_')}.py": release.files["library.pyi"]
+        for release in releases_with("library.pyi")
     }
     for file, stub in stubs.items():
         tmp_path.joinpath(file).write_text(program_with_the_names_of(stub))

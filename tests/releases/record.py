@@ -3,6 +3,7 @@
     python tests/releases/record.py tests/releases/0.3.0
 
 `scripts/release` does it. A folder is never edited afterwards, but programs may be added to it.
+A file that an earlier release has too becomes a line in the folder's `repeated.txt`.
 """
 
 from __future__ import annotations
@@ -34,9 +35,10 @@ for number in itertools.count():
 def record(folder: Path, checkout: Path) -> None:
     """Write everything that later versions must be able to read and run."""
     from public_names import public_names, rest_names
+    from repeats import store_once
 
-    subprocess.run([sys.executable, HERE / "imports" / "import_inputs.py"], check=True)
     folder.mkdir(parents=True, exist_ok=True)
+    subprocess.run([sys.executable, HERE / "imports" / "import_inputs.py", folder], check=True)
     folder.joinpath("public.txt").write_text("\n".join(public_names()) + "\n")
     folder.joinpath("rest.txt").write_text("\n".join(rest_names()) + "\n")
     codegen("classes", "--client", "--schema", HERE / "library.schema.json", "--out", folder / "library.py")
@@ -54,6 +56,7 @@ def record(folder: Path, checkout: Path) -> None:
         document = newest(snapshots, "graphql")
         codegen("graphql", "--introspection", document, "--out", "my_graphql", "--document", document.name)
         pack(folder / "packages.tar.xz")
+    store_once(folder.parent)
 
 
 def record_pages(folder: Path, checkout: Path) -> None:

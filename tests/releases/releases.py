@@ -2,16 +2,21 @@
 
 from __future__ import annotations
 
+import shutil
 import tomllib
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
+from tests.releases.repeats import LIST, files_of
 from weaviate.exceptions import WeaviateBaseError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
+
+T = TypeVar("T")
 
 HERE = Path(__file__).parent
 DECIDED = HERE / "decided_breaks.toml"
@@ -32,13 +37,25 @@ PARAMETERS_OF_ENUM = "(value, names=, *module=, *qualname=, *type=, *start=, *bo
 
 @dataclass(frozen=True)
 class Release:
-    """A released version, and what it left in its folder."""
+    """A released version, and the files that it wrote."""
 
     folder: Path
 
     @property
     def version(self) -> str:
         return self.folder.name
+
+    @cached_property
+    def files(self) -> dict[str, Path]:
+        """The files by their names, such as "pages/batch.md". A repeated one is in an earlier release's folder."""
+        return files_of(self.folder)
+
+    def restore(self, target: Path) -> Path:
+        """Copy all files to `target`, and return it. That is for files that need their neighbors."""
+        for name, stored in self.files.items():
+            target.joinpath(name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copyfile(stored, target / name)
+        return target
 
     def check(self, kind: str, found: dict[str, str]) -> None:
         """Fail unless `found`, what broke and how, is exactly what was decided for this kind of thing."""
@@ -59,7 +76,13 @@ class Release:
             raise
 
 
-RELEASES = [Release(path.parent) for path in sorted(HERE.glob("*/public.txt"))]
+RELEASES = [Release(path.parent) for path in sorted(HERE.glob(f"*/{LIST}"))]
+RECORDS = {f"{release.version}/{name}": path for release in RELEASES for name, path in release.files.items()}
+"""Where the files of all releases are stored, by names such as "0.5.0/library.py"."""
+
+
+def releases_with(name: str) -> list[Release]:
+    return [release for release in RELEASES if name in release.files]
 
 
 def contents(files: Iterable[Path]) -> tuple[tuple[str, bytes], ...]:
@@ -67,9 +90,9 @@ def contents(files: Iterable[Path]) -> tuple[tuple[str, bytes], ...]:
     return tuple((file.name, file.read_bytes()) for file in files)
 
 
-def distinct(paths: Iterable[Path], files_of: Callable[[Path], Iterable[Path]] = lambda path: [path]) -> list[Path]:
-    """Keep one of the paths whose files have the same contents."""
-    return list({contents(files_of(path)): path for path in paths}.values())
+def distinct(items: Iterable[T], files_for: Callable[[T], Iterable[Path]]) -> list[T]:
+    """Keep one of the items whose files have the same contents."""
+    return list({contents(files_for(item)): item for item in items}.values())
 
 
 def lost_names(old: Iterable[str], new: Iterable[str]) -> dict[str, str]:

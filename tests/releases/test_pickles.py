@@ -8,7 +8,7 @@ import pytest
 
 import weaviate
 from tests.releases import stored_pickles
-from tests.releases.releases import HERE
+from tests.releases.releases import HERE, RECORDS
 
 FILES = sorted(HERE.glob("pickles/*.xz"))
 
@@ -30,7 +30,7 @@ def clients():
 @pytest.fixture(params=FILES, ids=lambda file: file.stem)
 def load(request, monkeypatch):
     """Return a function that loads all things of a kind, by the names of their client and of themselves."""
-    monkeypatch.syspath_prepend(HERE / request.param.stem)
+    monkeypatch.syspath_prepend(RECORDS[f"{request.param.stem}/library.py"].parent)
     monkeypatch.delitem(sys.modules, "library", raising=False)
     stored = pickle.loads(lzma.decompress(request.param.read_bytes()))
     opened = []
@@ -117,7 +117,7 @@ def test_failed_rows_and_file_errors_of_0_6_0_load():
 
 
 def test_the_types_that_stubs_of_0_4_0_import_from_files_exist():
-    lines = (HERE / "0.4.0" / "library.pyi").read_text("utf-8").splitlines()
+    lines = RECORDS["0.4.0/library.pyi"].read_text("utf-8").splitlines()
     names = {}
 
     exec("\n".join(line for line in lines if line.startswith("from weaviate.files")), {}, names)

@@ -8,7 +8,7 @@ from functools import cache
 
 import pytest
 
-from tests.releases.releases import HERE, RELEASES, distinct
+from tests.releases.releases import HERE, RECORDS, RELEASES, distinct, releases_with
 from tests.typing import checkers
 
 pytestmark = pytest.mark.tools
@@ -20,13 +20,14 @@ MISTAKES = {number: line for number, line in enumerate(CHECKED_PROGRAM.splitline
 
 
 def library_in(folder):
-    """Return the generated module of a folder, and its stub if it has one."""
-    return sorted(folder.glob("library.py*"))
+    """Return the generated module of a folder such as "0.6.0/pages", and its stub if it has one."""
+    module, stub = f"{folder}/library.py", f"{folder}/library.pyi"
+    return [RECORDS[module], RECORDS[stub]] if stub in RECORDS else [RECORDS[module]]
 
 
 def save_program(target, text, folder, name="checked"):
     """Save a program with the `library` of a release's folder, and return the file's name."""
-    origin = "_".join(folder.relative_to(HERE).parts).replace(".", "_")
+    origin = folder.replace("/", "_").replace(".", "_")
     for file in library_in(folder):
         shutil.copy(file, target / f"library_{origin}{file.suffix}")
     program = target / f"{name}_{origin}.py"
@@ -35,25 +36,27 @@ def save_program(target, text, folder, name="checked"):
 
 
 def of_each_release(target):
-    for folder in distinct([release.folder for release in RELEASES], library_in):
+    for folder in distinct([release.version for release in RELEASES], library_in):
         yield save_program(target, TYPED_PROGRAM, folder, "typed")
-        has_query_types = any("ArticleGet" in stub.read_text("utf-8") for stub in folder.glob("library.pyi"))
+        stub = RECORDS.get(f"{folder}/library.pyi")
+        has_query_types = stub is not None and "ArticleGet" in stub.read_text("utf-8")
         if has_query_types:
             yield save_program(target, STUB_PROGRAM, folder, "stub")
 
 
 def with_checks(target):
     for folder in "0.6.0/pages", "0.6.0/pages/strict", "0.8.0/pages/strict", "0.9.0/pages/strict":
-        yield save_program(target, CHECKED_PROGRAM, HERE / folder)
+        yield save_program(target, CHECKED_PROGRAM, folder)
 
 
 def with_pages(target):
-    yield save_program(target, CHECKED_PROGRAM.replace("published_at", "published"), HERE / "0.7.0")
-    yield save_program(target, CHECKED_PROGRAM, HERE / "0.7.0/pages/strict")
+    yield save_program(target, CHECKED_PROGRAM.replace("published_at", "published"), "0.7.0")
+    yield save_program(target, CHECKED_PROGRAM, "0.7.0/pages/strict")
 
 
 def without_a_stub(target):
-    for folder in distinct(sorted(HERE.glob("*/pages/one_file")), library_in):
+    folders = [f"{release.version}/pages/one_file" for release in releases_with("pages/one_file/library.py")]
+    for folder in distinct(folders, library_in):
         yield save_program(target, CHECKED_PROGRAM, folder)
 
 

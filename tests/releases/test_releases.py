@@ -18,16 +18,21 @@ import weaviate
 from tests.docs import cheat_sheet, projects
 from tests.releases import stored_library
 from tests.releases.public_names import rest_names
-from tests.releases.releases import HERE, RELEASES, Release, changes, contents, distinct, lost_names
+from tests.releases.releases import HERE, RELEASES, changes, contents, distinct, lost_names, releases_with
 from tests.support.pages import blocks, serve_with_stand_ins, shown_output, uses_library
 from tests.support.tools import environment, run_python
 
 TYPED_PROGRAM = HERE / "typed_program.py"
-TUTORIALS = distinct(sorted(HERE.glob("*/tutorial.md")))
-PACKAGES = distinct(release.folder / "packages.tar.xz" for release in RELEASES)
-each_distinct_package = pytest.mark.parametrize(
-    "release", [Release(archive.parent) for archive in PACKAGES], ids=lambda release: release.version
-)
+
+
+def each_release_with(name):
+    return pytest.mark.parametrize("release", releases_with(name), ids=lambda release: release.version)
+
+
+def each_distinct(name):
+    """Run a test for one of the releases that wrote the same file of this name."""
+    releases = distinct(releases_with(name), lambda release: [release.files[name]])
+    return pytest.mark.parametrize("release", releases, ids=lambda release: release.version)
 
 
 @pytest.fixture(params=RELEASES, ids=lambda release: release.version)
@@ -36,12 +41,18 @@ def release(request):
 
 
 @pytest.fixture
+def folder(release, tmp_path_factory):
+    """A temporary folder with all files of the release."""
+    return release.restore(tmp_path_factory.mktemp("release"))
+
+
+@pytest.fixture
 def unpack(release, tmp_path, monkeypatch):
     """Unpack an archive of the release into the current folder, a temporary one."""
     monkeypatch.chdir(tmp_path)
 
     def unpack(name):
-        with tarfile.open(release.folder / name) as packed:
+        with tarfile.open(release.files[name]) as packed:
             packed.extractall(filter="data")
 
     return unpack
@@ -55,23 +66,23 @@ def names_today():
 @pytest.mark.tools
 @pytest.mark.each_commit
 def test_every_name_is_still_there_and_takes_the_same_arguments(release, names_today):
-    lost = lost_names(release.folder.joinpath("public.txt").read_text().splitlines(), names_today)
+    lost = lost_names(release.files["public.txt"].read_text().splitlines(), names_today)
 
     release.check("names", lost)
 
 
-@pytest.mark.parametrize("record", sorted(HERE.glob("*/rest.txt")), ids=lambda record: record.parent.name)
-def test_every_rest_operation_model_and_field_is_still_there(record):
-    lost = lost_names(record.read_text().splitlines(), rest_names())
+@each_release_with("rest.txt")
+def test_every_rest_operation_model_and_field_is_still_there(release):
+    lost = lost_names(release.files["rest.txt"].read_text().splitlines(), rest_names())
 
-    Release(record.parent).check("rest", lost)
+    release.check("rest", lost)
 
 
 @pytest.mark.tools
 @pytest.mark.filterwarnings("ignore")
-def test_its_programs_run(release, tmp_path_factory, monkeypatch):
+def test_its_programs_run(release, folder, tmp_path_factory, monkeypatch):
     failed = {}
-    for program in sorted(release.folder.glob("programs/*.py")):
+    for program in sorted(folder.glob("programs/*.py")):
         monkeypatch.chdir(tmp_path_factory.mktemp(program.stem))
         try:
             runpy.run_path(str(program), run_name="__main__")
@@ -86,7 +97,7 @@ def described(error):
 
 
 def test_its_generated_classes_work(release, monkeypatch):
-    monkeypatch.syspath_prepend(release.folder)
+    monkeypatch.syspath_prepend(release.files["library.py"].parent)
     monkeypatch.delitem(sys.modules, "library", raising=False)
 
     runpy.run_path(str(TYPED_PROGRAM), run_name="__main__")
@@ -119,9 +130,9 @@ def run_page(tmp_path_factory, monkeypatch, capsys, caplog):
 
 @pytest.mark.filterwarnings("ignore")
 @pytest.mark.exhaustive
-def test_the_examples_of_its_documentation_run(release, run_page, failures_by_inputs):
+def test_the_examples_of_its_documentation_run(release, folder, run_page, failures_by_inputs):
     failed = {}
-    for page in sorted(release.folder.glob("pages/*.md")):
+    for page in sorted(folder.glob("pages/*.md")):
         inputs = contents(inputs_of(page))
         if inputs not in failures_by_inputs:
             failures_by_inputs[inputs] = run_page(page)
@@ -161,24 +172,26 @@ def failures_of(page, url, capsys):
 
 
 @pytest.mark.tools
-@pytest.mark.parametrize("page", TUTORIALS, ids=lambda page: page.parent.name)
-def test_the_commands_of_its_tutorial_print_what_it_shows(page, tmp_path):
+@each_distinct("tutorial.md")
+def test_the_commands_of_its_tutorial_print_what_it_shows(release, tmp_path):
+    page = release.files["tutorial.md"]
+
     projects.follow(page, tmp_path, left_out=("mypy mistakes.py",))  # the texts of errors may change
 
 
-@pytest.mark.parametrize("page", sorted(HERE.glob("*/cheat-sheet.md")), ids=lambda page: page.parent.name)
-def test_each_line_of_its_cheat_sheet_does_its_task(page, tmp_path, monkeypatch):
+@each_release_with("cheat-sheet.md")
+def test_each_line_of_its_cheat_sheet_does_its_task(release, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
 
     with serve_with_stand_ins() as server:
-        results = asyncio.run(cheat_sheet.run_page(page, server.url))
+        results = asyncio.run(cheat_sheet.run_page(release.files["cheat-sheet.md"], server.url))
 
     cheat_sheet.assert_tasks_are_done(results)
 
 
 def test_its_file_opens_and_can_be_written(release, unpack):
     unpack("stored.tar.xz")
-    stored = json.loads(release.folder.joinpath("stored.json").read_text())
+    stored = json.loads(release.files["stored.json"].read_text())
 
     with release.opening("library.db"), weaviate.Client(path="library.db") as client:
         release.check("stored", dict(changes(stored, {**stored, **stored_library.read(client)})))
@@ -196,7 +209,7 @@ def test_its_file_opens_and_can_be_written(release, unpack):
 def test_its_backup_can_be_restored(release, unpack, monkeypatch):
     unpack("stored.tar.xz")
     monkeypatch.setenv("BACKUP_FILESYSTEM_PATH", "backups")
-    stored = json.loads(release.folder.joinpath("stored.json").read_text())
+    stored = json.loads(release.files["stored.json"].read_text())
 
     with release.opening("backups/everything"), weaviate.Client(":memory:") as client:
         client.backup.restore("everything", "filesystem", wait_for_completion=True)
@@ -207,7 +220,7 @@ def test_its_backup_can_be_restored(release, unpack, monkeypatch):
 
 def test_a_file_whose_writer_was_killed_opens_whole(release, unpack):
     unpack("stored.tar.xz")
-    acknowledged = json.loads(release.folder.joinpath("stored.json").read_text())["acknowledged before the kill"]
+    acknowledged = json.loads(release.files["stored.json"].read_text())["acknowledged before the kill"]
 
     with release.opening("killed.db"), weaviate.Client(path="killed.db") as client:
         found = client.data_object.get(class_name="Counted", with_vector=True, limit=1000)["objects"]
@@ -219,11 +232,11 @@ def test_a_file_whose_writer_was_killed_opens_whole(release, unpack):
 
 
 @pytest.mark.tools
-def test_its_generated_classes_are_up_to_date_if_the_schema_is_the_same(release, tmp_path, monkeypatch, capsys):
+def test_its_generated_classes_are_up_to_date_if_the_schema_is_the_same(release, folder, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
-    sources = {release.folder / "library.py": ["classes", "--schema", HERE / "library.schema.json"]}
-    for module in release.folder.glob("pages/one_file/library.py"):
-        sources[module] = ["classes", "--strict", "--schema", release.folder / "pages" / "library.schema.json"]
+    sources = {folder / "library.py": ["classes", "--schema", HERE / "library.schema.json"]}
+    for module in folder.glob("pages/one_file/library.py"):
+        sources[module] = ["classes", "--strict", "--schema", folder / "pages" / "library.schema.json"]
 
     release.check("generated", out_of_date(sources, capsys))
 
@@ -243,7 +256,7 @@ def generate_once():
 
 
 @pytest.mark.tools
-@each_distinct_package
+@each_distinct("packages.tar.xz")
 def test_its_generated_packages_are_up_to_date_if_the_server_is_the_same(
     release, unpack, generate_once, monkeypatch, capsys
 ):
@@ -262,7 +275,7 @@ def out_of_date(sources, capsys):
     return {Path(out).name: printed for out, status in statuses.items() if status}
 
 
-@each_distinct_package
+@each_distinct("packages.tar.xz")
 def test_a_client_takes_its_generated_packages(release, unpack, monkeypatch):
     unpack("packages.tar.xz")
     monkeypatch.syspath_prepend(".")

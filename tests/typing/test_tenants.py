@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 import pytest
 from weaviate_codegen.cli import main as codegen
 
+from tests.releases.releases import RECORDS
 from tests.typing import checkers
 
 if TYPE_CHECKING:
@@ -17,8 +18,6 @@ if TYPE_CHECKING:
 
 pytestmark = pytest.mark.tools
 
-RELEASED = checkers.ROOT / "tests" / "releases" / "0.8.0" / "pages"
-RELEASED_MODULE = checkers.ROOT / "tests" / "releases" / "0.9.0" / "pages" / "one_file" / "library.py"
 WITHOUT_STUB = ("one_file", "released_one_file")
 MODULES = (*WITHOUT_STUB, "with_stub", "released_stub")
 START = """\
@@ -133,12 +132,12 @@ def cases(module: str) -> list[Case]:
 
 
 def write_modules(folder: Path) -> None:
-    schema = f"--schema={RELEASED / 'library.schema.json'}"
+    schema = f"--schema={RECORDS['0.8.0/pages/library.schema.json']}"
     codegen(["classes", "--strict", schema, f"--out={folder / 'one_file.py'}"])
     codegen(["classes", "--strict", "--client", schema, f"--out={folder / 'with_stub.py'}"])
-    shutil.copy(RELEASED_MODULE, folder / "released_one_file.py")
+    shutil.copy(RECORDS["0.9.0/pages/one_file/library.py"], folder / "released_one_file.py")
     for suffix in ".py", ".pyi":
-        shutil.copy(RELEASED / "strict" / f"library{suffix}", folder / f"released_stub{suffix}")
+        shutil.copy(RECORDS[f"0.8.0/pages/strict/library{suffix}"], folder / f"released_stub{suffix}")
 
 
 @pytest.fixture(scope="module", params=["mypy", "basedpyright", "ty", "pyrefly"])

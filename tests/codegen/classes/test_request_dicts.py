@@ -2,7 +2,6 @@
 
 import json
 import re
-from pathlib import Path
 from typing import Annotated, get_args
 
 import pytest
@@ -12,10 +11,11 @@ from pydantic import BaseModel, TypeAdapter, ValidationError
 from weaviate_codegen.cli import main
 
 import weaviate
+from tests.releases.releases import RECORDS
+from tests.support.paths import ROOT
 from tests.support.tools import generated_module, load_module
 
-RELEASES = Path(__file__).parents[2] / "releases"
-SCHEMA = RELEASES / "library.schema.json"
+SCHEMA = ROOT / "tests" / "releases" / "library.schema.json"
 NOON = "2026-01-01T12:00:00Z"
 LONG = {"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 100}
 BY_RACHEL = {"path": ["hasAuthors", "Author", "name"], "operator": "Equal", "valueText": "Rachel"}
@@ -23,10 +23,11 @@ BY_RACHEL = {"path": ["hasAuthors", "Author", "name"], "operator": "Equal", "val
 
 @pytest.fixture(scope="module", params=["0.4.0", "0.5.0", "--client", "--strict"])
 def library(request, tmp_path_factory):
-    file = RELEASES / request.param / "library.py"
     if request.param.startswith("--"):
         file = tmp_path_factory.mktemp("generated") / "library.py"
         main(["classes", request.param, "--schema", str(SCHEMA), "--out", str(file)])
+    else:
+        file = RECORDS[f"{request.param}/library.py"]
     return load_module(file, "library_of_a_service")
 
 

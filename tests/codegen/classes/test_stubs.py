@@ -13,6 +13,7 @@ from weaviate_codegen.stubs import package
 from weaviate_codegen.wrapping import wrap
 
 import weaviate
+from tests.releases.releases import RECORDS
 from weaviate.gql.searches import HybridOptions
 
 TESTS = Path(__file__).parents[2]
@@ -88,7 +89,7 @@ def test_wrapping_keeps_the_meaning(line):
 )
 def test_check_notes_what_regenerating_an_old_stub_brings(version, note, tmp_path, capsys):
     for name in "library.py", "library.pyi":
-        shutil.copy(TESTS / "releases" / version / name, tmp_path)
+        shutil.copy(RECORDS[f"{version}/{name}"], tmp_path)
     command = ["classes", f"--schema={TESTS / 'releases' / 'library.schema.json'}", f"--out={tmp_path / 'library.py'}"]
 
     assert main([*command, "--check"]) == 0

@@ -1,8 +1,9 @@
 """Small inputs for `import_objects`, all model-written, and what the installed version makes of each.
 
-    python tests/releases/imports/import_inputs.py
+    python tests/releases/imports/import_inputs.py tests/releases/0.5.0
 
-writes VERSION.jsonl beside this file. `scripts/release` does it. After you add an input, run it with each release.
+writes imports.jsonl into that folder. `scripts/release` does it. After you add an input, run it with each release,
+and then run `tests/releases/repeats.py`.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ import gzip
 import json
 import logging
 import os
+import sys
 import tempfile
 import warnings
 from contextlib import redirect_stderr, redirect_stdout
@@ -352,7 +354,7 @@ def _described(item):
     return uuid | item["properties"] | ({"vector": item["vector"]} if item.get("vector") else {})
 
 
-def record():
+def record(file):
     """Write what the installed version makes of each input."""
     logging.disable(logging.WARNING)
     found = []
@@ -362,8 +364,8 @@ def record():
             with weaviate.Client(":memory:") as client:
                 found.append(json.dumps([name, outcome(client, given)], ensure_ascii=False, sort_keys=True) + "\n")
         os.chdir(HERE)
-    HERE.joinpath(f"{weaviate.__version__}.jsonl").write_text("".join(found), "utf-8")
+    file.write_text("".join(found), "utf-8")
 
 
 if __name__ == "__main__":
-    record()
+    record(Path(sys.argv[1]).resolve() / "imports.jsonl")

@@ -5,10 +5,12 @@ import json
 import pytest
 
 import weaviate
-from tests.releases.imports.import_inputs import HERE, INPUTS, A, outcome
+from tests.releases.imports.import_inputs import INPUTS, A, outcome
+from tests.releases.releases import releases_with
 
 RECORDED = {
-    path.stem: dict(map(json.loads, path.read_text("utf-8").splitlines())) for path in sorted(HERE.glob("*.jsonl"))
+    release.version: dict(map(json.loads, release.files["imports.jsonl"].read_text("utf-8").splitlines()))
+    for release in releases_with("imports.jsonl")
 }
 
 
