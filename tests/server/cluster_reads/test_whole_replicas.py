@@ -5,10 +5,12 @@ import pytest
 import weaviate
 from tests.programs.three_nodes import NODES
 from tests.server.cluster_reads.stale_replicas import UUIDS, Case, notes_on_cluster
-from tests.support.pages import UPGRADE_NOTES, blocks
+from tests.support.pages import blocks
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.starts_server("1.30")
 
+OLDER_SERVERS = ROOT / "docs" / "reference" / "older-servers.md"
 PROTECTED = [
     Case("data_object.export", "QUORUM"),
     Case("data_object.iterate:where", "ALL"),
@@ -48,9 +50,9 @@ def test_a_read_after_a_batch_of_references_leaves_every_replica_whole(notes):
     assert not notes.damage_by(LINKED, NODES).damaged
 
 
-def test_the_upgrade_notes_find_damaged_objects_and_their_advice_restores_them(notes):
-    [program] = (text for _, code in blocks(UPGRADE_NOTES) if "def find_damaged" in (text := "\n".join(code)))
-    names = {"__name__": "upgrading"}
+def test_the_manual_finds_damaged_objects_and_its_advice_restores_them(notes):
+    [program] = (text for _, code in blocks(OLDER_SERVERS) if "def find_damaged" in (text := "\n".join(code)))
+    names = {}
     exec(program, names)
     name = notes.classes[TO_RESTORE]
     notes.write(name, UUIDS[6:18], "ALL")
