@@ -1,4 +1,9 @@
-"""Follow the README in the current folder, with the Python that runs this file. `scripts/release` uses it."""
+"""Follow the README in the current folder, with the Python that runs this file. `scripts/release` uses it.
+
+    python run_readme.py [URL]
+
+With a URL, the examples use that server in place of local mode, and leave their articles there.
+"""
 
 from __future__ import annotations
 
@@ -10,17 +15,18 @@ from pathlib import Path
 README = Path(__file__).resolve().parents[1] / "README.md"
 
 
-def main() -> None:
+def main(address: str = ":memory:") -> None:
     """Run the typed example, and the example for version 3."""
     [schema] = blocks("json")
     Path("library.schema.json").write_text(schema, "utf-8")
-    [generate] = (block for block in blocks("sh") if block.startswith("weaviate-codegen"))
+    [generate] = (block for block in blocks("sh") if block.startswith("weaviate-codegen classes"))
     command, *arguments = generate.split()
     subprocess.run([Path(sys.executable).with_name(command), *arguments], check=True)  # noqa: S603
 
-    *lines, _typo = blocks("py")[0].splitlines()
-    run_example("search.py", "\n".join(lines))
-    run_example("version_3.py", "\n".join(blocks("python")))
+    [typed] = (block for block in blocks("py") if block.startswith("import library"))
+    [version_3] = blocks("python")
+    for name, program in ("search.py", typed), ("version_3.py", version_3):
+        run_example(name, program.replace(":memory:", address))
 
 
 def blocks(kind: str) -> list[str]:
@@ -39,4 +45,4 @@ def run_example(name: str, program: str) -> None:
 
 
 if __name__ == "__main__":
-    main()
+    main(*sys.argv[1:])

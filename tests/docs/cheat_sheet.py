@@ -25,6 +25,7 @@ SET_UP = """\
 client.schema.ensure(library)
 client.schema.add_class_tenants(Note, ["acme"])
 client.data_object.create(Note(text="Buy tea"), tenant="acme")
+client.data_object.create(Note(), tenant="acme")
 name = "Editor"
 author = Author(name="Rachel Carson")
 client.data_object.create(author)
@@ -34,6 +35,7 @@ def embed(texts: list[str]) -> list[list[float]]:
     return [vector if "tides" in text else vectors[0] for text in texts]
 """
 NEW_QUERY = "query = client.query.get(Article)"
+QUERY_OF_NOTES = 'client.query.get(Note).with_tenant("acme")'
 SLUGS = {
     "a page": ["eels", "tides"],
     "two sort keys, which read every match": ["eels", "tides"],
@@ -41,7 +43,6 @@ SLUGS = {
     "a list has a value": ["tides"],
     "a text has words": ["tides"],
     "prefix (`*`, not `%`)": ["tides"],
-    "no value (needs `indexNullState`)": ["eels"],
     "through a reference": ["tides"],
     "keywords": ["tides"],
     "vector": ["tides", "eels"],
@@ -62,7 +63,10 @@ def calls(page):
         for row in rows.splitlines():
             task, cell = row.strip("| ").split(" | ")
             code = cell.strip("`").replace("\\|", "|")
-            yield task, f"query.with_where({code}).do()" if kind == "filter" else code
+            if kind == "filter":
+                query = QUERY_OF_NOTES if code.startswith("Note.") else "query"
+                code = f"{query}.with_where({code}).do()"
+            yield task, code
 
 
 def generate(page, module, *options):
@@ -80,7 +84,7 @@ async def evaluate(code, names):
     return await value if asyncio.iscoroutine(value) else value
 
 
-async def run_page(page, url):
+async def run_page(page, url, set_up=SET_UP):
     """Generate the module in the current folder, run all lines, and return their values by task."""
     generate(page, "sheet")
     load_module("sheet.py")
@@ -88,7 +92,7 @@ async def run_page(page, url):
     exec(IMPORTS.format(module="sheet"), names)
     async with names["library"].AsyncTypedClient(url) as names["async_client"]:
         with names["library"].TypedClient(url) as names["client"]:
-            exec(SET_UP, names)
+            exec(set_up, names)
             for task, code in [*calls(page), ("left at the end", "query.do()")]:
                 exec(NEW_QUERY, names)
                 results[task] = await evaluate(code, names)
@@ -98,5 +102,9 @@ async def run_page(page, url):
 def assert_tasks_are_done(results):
     assert {task: [row.slug for row in results[task]] for task in SLUGS} == SLUGS
     assert {task: results[task] for task in VALUES} == VALUES
+    if "no value (needs `indexNullState`)" in results:  # the row of releases up to 0.20.0
+        assert [row.slug for row in results["no value (needs `indexNullState`)"]] == ["eels"]
+    else:
+        assert [note.text for note in results["no value, in a class with `indexNullState`"]] == [None]
     assert results["one match, or None"].word_count == 400
     assert results["left at the end"] == []

@@ -34,8 +34,9 @@ def test_a_page_needs_no_clone(page):
     assert lines_that_need_a_clone(page.read_text("utf-8")) == []
 
 
-def test_only_the_first_screen_of_the_readme_needs_a_clone():
-    first_screen, rest = README.read_text("utf-8").split("Why choose it")
+def test_after_its_step_to_install_the_readme_needs_no_clone():
+    beginning, rest = README.read_text("utf-8").split("**2. Describe your data.**")
+    first_screen, _ = beginning.split("## Start a new project")
 
     assert re.findall(r"scripts/\w+", first_screen) == ["scripts/quickstart", "scripts/test"]
     assert lines_that_need_a_clone(rest) == []

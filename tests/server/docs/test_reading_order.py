@@ -1,0 +1,137 @@
+"""A reader follows the README, and then the pages of its table, on one real server. Nothing cleans up in between."""
+
+import asyncio
+import json
+import re
+import shlex
+import sys
+from importlib import import_module
+from pathlib import Path
+
+import pytest
+from weaviate_codegen.cli import main as codegen
+
+import weaviate
+from tests.docs import cheat_sheet, projects
+from tests.support.pages import LIBRARY_SCHEMA, blocks, shown_output
+from tests.support.paths import ROOT
+from tests.support.tools import run_python
+
+pytestmark = [pytest.mark.tools, pytest.mark.starts_server("1.39")]
+
+README = ROOT / "README.md"
+CHEAT_SHEET = ROOT / "docs" / "cheat-sheet.md"
+GUIDES = ROOT / "docs" / "guides"
+OTHER_GUIDES_WITH_ARTICLES = [GUIDES / f"{name}.md" for name in ("async", "export", "updates", "deleting")]
+FIND_EARLIER_ARTICLES = {"typed-classes", "objects", "queries", "batch", "async", "export", "updates", "deleting"}
+"""The guides that may print more than they show, because they also find the articles of earlier pages."""
+
+ADDRESS = re.compile(r'":memory:"(?=.*# or "http://localhost:8080")|"http://localhost:8080"')
+MODEL_OF_THE_CHEAT_SHEET = """\
+from weaviate.local import HashingVectorizer
+embed = HashingVectorizer()
+[vector], vectors = embed(["Tides"]), embed(["Eels"])
+"""
+
+
+@pytest.fixture
+def url(server):
+    """With a setting of its own, no other file shares the server and its class names."""
+    return server("1.39", env={"CLUSTER_HOSTNAME": "reading-order"}).url
+
+
+@pytest.fixture
+def new_folder(tmp_path_factory, monkeypatch):
+    """Return a function that enters an empty folder, from which the next import reads `library`."""
+
+    def new_folder():
+        folder = tmp_path_factory.mktemp("project")
+        monkeypatch.chdir(folder)
+        monkeypatch.syspath_prepend(folder)
+        monkeypatch.delitem(sys.modules, "library", raising=False)
+        return folder
+
+    return new_folder
+
+
+def pages_of_the_table():
+    table = "".join(line for line in README.read_text("utf-8").splitlines() if line.startswith("|"))
+    return [ROOT / path for path in re.findall(r"\]\((docs/.*?\.md)", table)]
+
+
+def command_of(page, start):
+    """Return the arguments of the page's command that begins with `start`."""
+    [command] = (code[0] for _, code in blocks(page, ("sh",)) if code[0].startswith(start))
+    return shlex.split(command)[1:]
+
+
+def follow_the_readme(folder, url):
+    done = run_python(ROOT / "scripts" / "run_readme.py", url, cwd=folder)
+    assert done.returncode == 0, done.stderr
+
+
+def follow_the_tutorial(folder, url):
+    projects.save_files(projects.TUTORIAL, folder)
+    assert codegen([]) == 0
+    projects.run(projects.command_for_a_server(projects.TUTORIAL), folder, url)
+
+
+def generate_the_classes_of_the_guides():
+    """The server has no modules, so `Passage` gets no models."""
+    schema = json.loads(LIBRARY_SCHEMA.read_text())
+    for definition in schema["classes"]:
+        if definition.pop("moduleConfig", None):
+            definition["vectorizer"] = "none"
+    Path(LIBRARY_SCHEMA.name).write_text(json.dumps(schema))
+    assert codegen(command_of(GUIDES / "typed-classes.md", "weaviate-codegen classes")) == 0
+
+
+def follow_a_guide(page, url, capsys):
+    """Run the examples of a page, with the server's address wherever the page names one."""
+    namespace = {"__name__": "__main__"}
+    capsys.readouterr()
+    for line, code in blocks(page):
+        exec(compile("\n" * line + ADDRESS.sub(repr(url), "\n".join(code)), page, "exec"), namespace)
+        printed, shown = capsys.readouterr().out, list(shown_output(code))
+        assert "was not stored" not in printed, f"{page}:{line}"
+        if shown and page.stem not in FIND_EARLIER_ARTICLES:
+            assert printed.splitlines() == shown, f"{page}:{line}"
+    if isinstance(client := namespace.get("client"), weaviate.Client):
+        client.close()
+
+
+@pytest.mark.each_commit
+def test_each_page_runs_on_what_the_pages_before_it_have_left(url, new_folder, capsys):
+    first, second, *others = pages_of_the_table()
+    assert [first, second] == [projects.TUTORIAL, CHEAT_SHEET]
+
+    follow_the_readme(new_folder(), url)
+    follow_the_tutorial(new_folder(), url)
+    new_folder()
+    asyncio.run(cheat_sheet.run_page(CHEAT_SHEET, url, cheat_sheet.SET_UP + MODEL_OF_THE_CHEAT_SHEET))
+    new_folder()
+    generate_the_classes_of_the_guides()
+    for page in others:
+        follow_a_guide(page, url, capsys)
+
+    with weaviate.Client(url) as client:
+        differences = import_module("library").verify(client)
+        slugs = {each["properties"].get("slug") for each in client.data_object.iterate("Article")}
+    assert [each for each in differences if not each.endswith("is only on the server")] == []  # keys that users chose
+    assert {"ocean", "krill", "tide-pools"} <= slugs  # those of the README and the tutorial are still there
+
+    for page in OTHER_GUIDES_WITH_ARTICLES:
+        follow_a_guide(page, url, capsys)
+
+
+def test_the_readme_generates_rest_calls_from_a_server(url, new_folder):
+    folder = new_folder()
+    arguments = [word.replace(projects.ADDRESS, url) for word in command_of(README, "weaviate-codegen all")]
+    [(_, code)] = blocks(README, ("python no-run",))
+    Path("version.py").write_text(ADDRESS.sub(repr(url), "\n".join(code)))
+
+    assert codegen(arguments) == 0
+    done = run_python("version.py", cwd=folder)
+
+    [shown] = shown_output(code)
+    assert done.stdout.rpartition(".")[0] == shown.rpartition(".")[0], done.stderr  # the patch may differ
