@@ -11,7 +11,7 @@ from weaviate._core.arguments import PROPERTY_NAME, property_name_of
 from weaviate._core.definitions import omit
 from weaviate._core.objects import ExtraRow, without_nulls
 from weaviate.classes.record import Model, knows_uuid, payload_of, properties_of, uuid_of
-from weaviate.types import is_list_or_tuple, is_mapping
+from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -45,7 +45,7 @@ def with_extra_properties(obj: Model, values: Mapping[str, Any]) -> dict[str, An
     tenant, if it has them. A dict that you build from the row, as with `row | more`, is an ordinary dict without them.
     As for any dict, type checkers ask for the argument `uuid` in `update` and `replace`.
 
-    As on the server, a key's first letter is lowercased.
+    As on the server, a key's first letter is lowercased. The row has copies of the lists and dicts in `values`.
 
     Raises `ValueError` for:
 
@@ -63,13 +63,29 @@ def with_extra_properties(obj: Model, values: Mapping[str, Any]) -> dict[str, An
     _check_keys(values, kind)
     for key, value in values.items():
         _check_value(key, value)
-    extra = {property_name_of(key): value for key, value in values.items()}
+    extra = {property_name_of(key): _copied(value) for key, value in values.items()}
     row = ExtraRow(payload_of(obj) | extra)
     row.class_name = kind.__collection__
     row.extra_names = frozenset(extra)
     row.uuid = uuid_of(obj) if knows_uuid(obj) else None
     row.tenant = None if obj._origin.is_seed else obj._origin.tenant
     return row
+
+
+def _copied(value: object) -> object:
+    """Copy the lists and dicts in a value, so that the row keeps what they hold now."""
+    if is_object(value):
+        return {key: _copied(item) for key, item in value.items()}
+    if is_list(value):
+        return [_copied(item) for item in value]
+    if is_list_or_tuple(value):
+        return tuple(map(_copied, value))
+    return value
+
+
+def _shortened(key: object) -> str:
+    text = repr(key)
+    return text if len(text) <= 80 else f"{text[:80]}..."
 
 
 def _check_object(obj: object) -> None:
@@ -97,7 +113,8 @@ def _check_keys(keys: Iterable[object], kind: type[Model]) -> None:
     for key in keys:
         if not (isinstance(key, str) and PROPERTY_NAME.fullmatch(key)):
             raise ValueError(
-                f"the key {key!r} is no valid property name: use a letter or _, then letters, digits and _"
+                f"the key {_shortened(key)} is no valid property name: use a letter or _, then letters, digits and _, "
+                "and at most 231 characters"
             )
         lowercase = key.lower()
         if lowercase in declared:

@@ -7,6 +7,7 @@ from tests.support.stand_ins import UUID
 from tests.typing import typed_library
 from tests.typing.typed_library import Article, Author
 from weaviate.classes import any_of, extra_properties, with_extra_properties
+from weaviate.display import AnswerTable
 from weaviate.exceptions import QueryKeyError, QueryValueError, WeaviateQueryError
 from weaviate.warnings import WeaviateWarning
 
@@ -45,6 +46,39 @@ def test_a_row_is_a_dict_and_leaves_its_object_alone(client):
     client.data_object.create(row, Article)
 
     assert (row, article.to_dict(), extra_properties(article)) == ({"wordCount": 3, "page": 1}, {"wordCount": 3}, {})
+
+
+def test_the_error_for_a_very_long_key_shows_its_start_and_the_limit():
+    with pytest.raises(ValueError, match=r"the key 'a{79}\.\.\. is no valid property name: .* 231 characters$"):
+        with_extra_properties(Article(), {"a" * 100_000: 1})
+
+
+def test_a_row_keeps_what_its_lists_and_dicts_held():
+    headings = ["Tides"]
+    row = with_extra_properties(Article(), {"path": headings, "place": {"path": headings}, "all": ({"in": headings},)})
+
+    headings.append("Eels")
+
+    assert row == {"path": ["Tides"], "place": {"path": ["Tides"]}, "all": ({"in": ["Tides"]},)}
+
+
+def test_repr_and_tables_show_the_keys_that_a_query_selected(client):
+    client.data_object.create(with_extra_properties(Article(uuid=UUID, word_count=7), {"page": 3}), Article)
+    client.data_object.update({"word_count": "many"}, "Article", UUID)
+
+    [hit] = client.query.get(Article).with_all_properties().do()
+
+    assert repr(hit).endswith(", extra_properties={'page': 3, 'word_count': 'many'})")
+    for html in hit._repr_html_(), AnswerTable([hit])._repr_html_():
+        assert all(f">{cell}<" in html for cell in ("page", 3, "word_count", 7, "extra_properties.word_count", "many"))
+
+
+def test_repr_and_tables_hide_the_keys_that_nobody_asked_for(client):
+    client.data_object.create(with_extra_properties(Article(uuid=UUID), {"page": 3}), Article)
+
+    article = client.data_object.get_by_id(UUID, class_name=Article)
+
+    assert "page" not in repr(article) + article._repr_html_()
 
 
 def test_an_update_does_not_repeat_references(client):
