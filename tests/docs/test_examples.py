@@ -34,7 +34,7 @@ from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.get import GetBuilder
 
 GUIDES = sorted(ROOT.glob("docs/guides/*.md"))
-TYPED_CLASSES = ROOT / "docs" / "guides" / "typed-classes.md"
+KEYS_AND_NAMES = ROOT / "docs" / "guides" / "open-keys-and-names.md"
 EXAMPLES = sorted((ROOT / "examples").glob("*.py"))
 MODULES = sorted(path for path in (ROOT / "weaviate").rglob("*.py") if ">>> " in path.read_text())
 
@@ -105,7 +105,7 @@ def write_named_files(page, folder, url="http://localhost:8080"):
 @pytest.mark.tools
 def test_the_program_with_a_class_name_from_a_setting_uses_only_that_class(tmp_path, local_server):
     write_library(tmp_path)
-    write_named_files(TYPED_CLASSES, tmp_path, local_server)
+    write_named_files(KEYS_AND_NAMES, tmp_path, local_server)
 
     finished = run_python("-W", "error", "main.py", cwd=tmp_path, env=environment({"PASSAGE_CLASS": "Staging"}))
 
@@ -115,10 +115,24 @@ def test_the_program_with_a_class_name_from_a_setting_uses_only_that_class(tmp_p
 
 
 @pytest.mark.tools
-@pytest.mark.parametrize("checker", ["mypy", "basedpyright", "ty", "pyrefly"])
-def test_both_programs_with_class_names_from_run_time_pass_a_checker(tmp_path, checker):
+def test_the_program_with_the_metadata_of_a_loader_prints_what_it_shows(tmp_path, local_server):
     write_library(tmp_path)
-    programs = [write_program(TYPED_CLASSES, tmp_path), *write_named_files(TYPED_CLASSES, tmp_path)]
+    copy_sources(ROOT / "examples" / "loader_metadata", tmp_path)
+    write_named_files(KEYS_AND_NAMES, tmp_path, local_server)
+
+    finished = run_python("-W", "error", "upload.py", cwd=tmp_path)
+
+    shown = list(shown_output((tmp_path / "upload.py").read_text().splitlines()))
+    assert (finished.stdout.splitlines(), finished.stderr) == (shown, "")
+
+
+@pytest.mark.tools
+@pytest.mark.parametrize("checker", ["mypy", "basedpyright", "ty", "pyrefly"])
+def test_the_programs_with_keys_and_class_names_from_run_time_pass_a_checker(tmp_path, checker):
+    write_library(tmp_path)
+    copy_sources(ROOT / "examples" / "loader_metadata", tmp_path)
+    pages = [ROOT / "docs/guides/typed-classes.md", KEYS_AND_NAMES]
+    programs = [*(write_program(page, tmp_path) for page in pages), *write_named_files(KEYS_AND_NAMES, tmp_path)]
 
     assert [message for message in getattr(checkers, checker)(tmp_path, *programs) if message.is_error] == []
 

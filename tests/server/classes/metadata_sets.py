@@ -109,7 +109,7 @@ WRITES = CREATING_WRITES | CHANGING_WRITES
 
 
 def is_stored_as_given(stored, given, *, is_new_key=False):
-    """guides/typed-classes.md: a date can come back in another spelling, and so can a text that looks like a uuid."""
+    """reference/typed-class-rules.md: a date can come back in another spelling, and so can a text that looks like a uuid."""
     if isinstance(stored, dict) and isinstance(given, dict):
         return stored.keys() == given.keys() and all(
             is_stored_as_given(stored[key], given[key], is_new_key=is_new_key or key.startswith("new_"))
