@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import PROPERTY_NAME, property_name_of
@@ -63,7 +64,9 @@ def with_extra_properties(obj: Model, values: Mapping[str, Any]) -> dict[str, An
     _check_keys(values, kind)
     for key, value in values.items():
         _check_value(key, value)
-    extra = {property_name_of(key): _copied(value) for key, value in values.items()}
+    extra = {property_name_of(key): value for key, value in values.items()}
+    with suppress(RecursionError):  # the write refuses a value that contains itself, and an import goes on without it
+        extra = {name: _copied(value) for name, value in extra.items()}
     row = ExtraRow(payload_of(obj) | extra)
     row.class_name = kind.__collection__
     row.extra_names = frozenset(extra)

@@ -62,6 +62,17 @@ def test_a_row_keeps_what_its_lists_and_dicts_held():
     assert row == {"path": ["Tides"], "place": {"path": ["Tides"]}, "all": ({"in": ["Tides"]},)}
 
 
+def test_a_list_that_contains_itself_fails_only_its_own_row(client):
+    endless = []
+    endless.append(endless)
+    rows = [with_extra_properties(Article(), {"path": path}) for path in (endless, ["Tides"])]
+
+    with pytest.warns(WeaviateWarning, match="contains itself"):
+        result = client.batch.import_objects(rows, Article)
+
+    assert (result.stored, [item.index for item in result.failed]) == (1, [0])
+
+
 def test_repr_and_tables_show_the_keys_that_a_query_selected(client):
     client.data_object.create(with_extra_properties(Article(uuid=UUID, word_count=7), {"page": 3}), Article)
     client.data_object.update({"word_count": "many"}, "Article", UUID)
