@@ -22,6 +22,7 @@ PLAIN_KEY = re.compile(r"[a-z][a-z0-9_]{0,59}")
 RESERVED_ENDINGS = ("_searchable", "_rangeable", "_temp", "__meta_count")
 COMPARISONS = ("Equal", "NotEqual", "LessThan", "LessThanEqual", "GreaterThan", "GreaterThanEqual")
 LIST_OPERATORS = ("ContainsAny", "ContainsAll", "ContainsNone")
+MATCHES_NOTHING: dict[str, Any] = {"path": ["id"], "operator": "ContainsAny", "valueTextArray": []}
 
 
 class Change(NamedTuple):
@@ -83,7 +84,7 @@ class Metadata:
         items = _items(value) if operator in LIST_OPERATORS else [value]
         data_type = self._data_type(key)
         if data_type is None or (operator == "ContainsAny" and not items):
-            return any_of([{"path": ["id"], "operator": "ContainsAny", "valueTextArray": []}])
+            return any_of([MATCHES_NOTHING])  # any_of turns a dict into a filter that has & and |
         kind = data_type.removesuffix("[]")
         values = [_filter_value(key, item, kind) for item in items]
         if not values:
@@ -95,6 +96,7 @@ class Metadata:
         if operator not in ("NotEqual", "ContainsNone"):
             return any_of([compare(operator, values if operator in LIST_OPERATORS else values[0])])
         # Alone, NotEqual also matches an object whose value was left out, and a delete would remove that object.
+        # The two ranges match only objects that have a value.
         condition: Condition[Any] = any_of([compare("LessThan", values[0]), compare("GreaterThan", values[0])])
         for item in values:
             condition &= compare("NotEqual", item)
@@ -196,11 +198,12 @@ def _scalar(value: object) -> Scalar | None:
     if isinstance(value, int | float) and abs(value) <= 2**53:  # the server would round a larger integer
         return value + 0  # turns -0.0 into 0.0, because some servers sort it below all other numbers
     if isinstance(value, datetime) and value.tzinfo:
-        return value.astimezone(UTC).isoformat()  # in one time zone, the texts sort as the times do
+        with suppress(OverflowError):  # some programs write the year 1 for "no date", and UTC may be before that
+            value = value.astimezone(UTC)  # in one time zone, the texts sort as the times do
     if isinstance(value, date):
         return value.isoformat()
     if issubclass(type(value), dict | list):
-        with suppress(TypeError):  # JSON has no keys such as dates
+        with suppress(TypeError, ValueError):  # JSON has no keys such as dates, and no list that contains itself
             value = json.dumps(value, ensure_ascii=False, default=str) if value else ""
     return _text(value).strip() or None  # a filter can't see white space at the ends
 

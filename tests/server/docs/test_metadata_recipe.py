@@ -113,6 +113,7 @@ FIRST_VALUES = [
     (datetime(2027, 1, 2, 1, tzinfo=timezone(timedelta(hours=2))), "2027-01-01T23:00:00+00:00"),
     (["keep", 2013, None, True, ["inner"]], ["keep", "2013", "true", '["inner"]']),
     ((1, 2), [1, 2]),
+    ({"sea"}, ["sea"]),
     ({"latitude": None, "day": date(2027, 1, 2)}, '{"latitude": null, "day": "2027-01-02"}'),
     ({date(2027, 1, 2): "first"}, "{datetime.date(2027, 1, 2): 'first'}"),
 ]
@@ -125,6 +126,16 @@ def test_each_value_that_is_changed_or_left_out_is_reported(client, chunks, meta
 
     assert changes == expected
     assert stored(client, chunks, metadata) == [{each.key: each.stored for each in expected if each.stored}]
+
+
+def test_a_value_that_contains_itself_is_stored_as_its_text(client, chunks, metadata, upload):
+    endless = {"title": "Tides"}
+    endless["parent"] = endless
+
+    [change] = upload({"section": endless})
+
+    assert change.stored == "{'title': 'Tides', 'parent': {...}}"
+    assert stored(client, chunks, metadata) == [{"section": change.stored}]
 
 
 @pytest.mark.parametrize(
@@ -231,6 +242,18 @@ def test_a_filter_takes_a_time_in_any_zone(client, chunks, metadata, upload):
     later = metadata.where("sent", "GreaterThan", noon.astimezone(timezone(timedelta(hours=-5))))
 
     assert found(client, chunks, later) == {uid(2)}
+
+
+@pytest.mark.filterwarnings("ignore:.* has a date")
+def test_times_in_the_first_and_the_last_year_are_stored_and_compared(client, chunks, metadata, upload):
+    first, last = datetime(1, 1, 1, tzinfo=timezone(timedelta(hours=2))), datetime(9999, 12, 31, tzinfo=UTC)
+    today = datetime(2027, 1, 2, tzinfo=UTC)
+
+    upload({"sent": first}, {"sent": today}, {"sent": last})
+
+    assert stored(client, chunks, metadata)[0] == {"sent": "0001-01-01T00:00:00+02:00"}
+    assert found(client, chunks, metadata.where("sent", "LessThan", today)) == {uid(1)}
+    assert found(client, chunks, metadata.where("sent", "LessThan", last)) == {uid(1), uid(2)}
 
 
 def test_counts_have_real_numbers_and_booleans(metadata, upload):
