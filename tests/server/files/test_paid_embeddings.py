@@ -150,7 +150,6 @@ def test_an_update_does_not_undo_the_vector_of_another_writer_in_silence(notes, 
 def test_a_text_is_removed_although_the_provider_refuses_the_object(notes, caplog):
     notes.create()
     notes.client.data_object.update({"title": "overlong"}, "Note", A, vector=OWN)
-    kept_vectors._log.cache_clear()
 
     notes.client.data_object.update({"note": None}, "Note", A)
 
@@ -166,7 +165,6 @@ def test_a_new_class_says_how_to_keep_dates_and_uuids_out_of_its_vectors(notes, 
     properties = [{"name": "title", "dataType": ["text"]}]
     properties += [{"name": "day", "dataType": ["date"], **own}, {"name": "owners", "dataType": ["uuid[]"], **own}]
     notes.client.schema.delete_class("Note")
-    kept_vectors._log.cache_clear()
 
     getattr(notes.client.schema, call)(
         {"class": "Note", "vectorizer": "text2vec-ollama", "moduleConfig": module, "properties": properties}

@@ -1,0 +1,63 @@
+"""Messages about the vectors that a server gets wrong, and that no workaround can correct. `VectorRules` finds them.
+
+Most go to the log, once in a process. They are no warnings, because right programs can get them too.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from weaviate._core.definitions import module_of, vector_title
+from weaviate._core.log_once import log_once
+from weaviate.data.vector_rules import VectorRules
+
+if TYPE_CHECKING:
+    from weaviate.types import JsonObject
+
+
+def ignored_sources(rules: VectorRules, body: JsonObject) -> list[str]:
+    """Return a message for each source in the patch `body` whose change the server ignores."""
+    return [
+        f"{rules.class_name}.{name} is part of a vector, but the server embeds again only for a changed text, so the "
+        "vector keeps the old value. Delete these objects, and import them again."
+        for name in rules.ignored_sources(body)
+    ]
+
+
+def embedded_dates(rules: VectorRules, body: JsonObject | None = None) -> list[str]:
+    """Return a message for each vector into which the patch `body`, or else any patch, embeds dates or uuids."""
+    return [
+        f"When an update changes a text of {rules.class_name}, the server also embeds the stored dates and uuids "
+        f"({', '.join(names)}), unlike for a new object. To prevent that, create these properties with "
+        f'"moduleConfig": {{"{module_of(rules.computed[vector])}": {{"skip": True}}}}. In a class that has objects, '
+        "pass their values in the update too, or use data_object.replace."
+        for vector, names in rules.embedded_dates(body).items()
+    ]
+
+
+def needless_vectors(rules: VectorRules, body: JsonObject) -> list[str]:
+    """Return a message for each vector that the plain patch `body` replaces, although it has none of its sources."""
+    return [
+        f"The server can compute {vector_title(vector)} of {rules.class_name} again although its sources are "
+        "unchanged. That costs an embedding, and replaces a vector of your own. batch.update_objects avoids it."
+        for vector in rules.needless_vectors(body)
+    ]
+
+
+def log_each_once(messages: list[str]) -> None:
+    """Log each of these messages, unless this process has logged it already."""
+    for message in messages:
+        log_once(message)
+
+
+def log_embedded_dates(definition: JsonObject) -> None:
+    """Log if updates will embed the dates or uuids of a new class. Later, only a copy of the class can prevent that."""
+    log_each_once(embedded_dates(VectorRules(definition["class"], definition)))
+
+
+def log_kept_text(class_name: str, reason: str) -> None:
+    """Log that an update has removed a text without the workaround. `reason` says what the client met."""
+    log_once(
+        f"An update set a property of {class_name} to None. If a vectorizer has embedded that text, it stays in the "
+        f"vector, because the client {reason}."
+    )

@@ -1,0 +1,265 @@
+"""Decides what an update must do to the vectors that a vectorizer computes. This module sends no requests.
+
+After a write, a vector is the user's own, or the one that a new object with those values would get. Single updates,
+bulk updates and local mode all ask `VectorRules`. `kept_vectors` sends the patches, and `vector_notices` words what
+can't be corrected.
+
+The server compares the old and the new texts to decide whether it embeds an object again, and has these bugs:
+
+* It compares before it removes the properties that are set to null, so a removed text stays in the vector.
+* In a patch with a tenant, it does not find the old object, and always computes a new vector.
+* It may compare texts that are not a source of the named vector.
+* It does not compare sources that are not texts.
+* It keeps the old vector if nothing is left to embed.
+* It reads stored dates and uuids as strings, so a patch embeds them, unlike a write of the whole object.
+
+The workarounds are to empty a text before removing it, and to send the stored vectors with the patch. The last three
+bugs have none: it would have to write values that the caller did not give, and could undo another writer's change.
+https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/merge.go#L247
+https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modules/compare.go#L113
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import orjson
+
+from weaviate._core.arguments import DEFAULT_VECTOR
+from weaviate._core.definitions import (
+    UNNAMED,
+    data_type_of,
+    module_of,
+    module_settings,
+    properties_by_name,
+    section,
+    vectors_by_name,
+)
+from weaviate._core.objects import ObjectContent, differences, vectors_of
+from weaviate.connect.encoding import encode_json
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
+
+    from weaviate.types import JsonObject
+
+_TEXTS = frozenset({"text", "string", "text[]", "string[]"})
+_READ_AS_TEXTS = frozenset({"date", "date[]", "uuid", "uuid[]"})
+
+INVISIBLE_TEXT = "\N{ZERO WIDTH SPACE}"
+"""A placeholder without words that the server does not trim, so it does not run into `BLANK_TEXT`."""
+
+
+class PatchPlan(NamedTuple):
+    """How to patch one stored object.
+
+    `placeholders` has a value for each text that is emptied first, and removed by a second patch. `kept` names the
+    vectors whose sources stay the same. `sent_back` names those of them that the server would compute again.
+    """
+
+    placeholders: JsonObject
+    kept: set[str]
+    sent_back: set[str]
+
+
+class VectorRules:
+    """Knows what the computed vectors of a class are made of, and what a server does to them in a patch.
+
+    `computed` has the settings of each vector that a vectorizer computes, by name. A *source* is a property that the
+    vectorizer embeds. `never_blank` names the properties whose keyword index a blank text would damage.
+    """
+
+    def __init__(self, class_name: str, definition: JsonObject, never_blank: Collection[str] = ()) -> None:
+        self.class_name = class_name
+        self._definition = definition
+        self._never_blank = never_blank
+        self._properties = properties_by_name(definition)
+        vectors = vectors_by_name(definition).items()
+        self.computed = {
+            name: settings for name, settings in vectors if module_of(settings) not in {"none", "ref2vec-centroid"}
+        }
+
+    # What the vectors are made of
+
+    def computed_from(self, values: JsonObject) -> set[str]:
+        """Return the names of the vectors that a vectorizer computes from one of these values."""
+        vectors: set[str] = set()
+        for name, value in values.items():
+            vectors.update(vector for vector in self.computed if self._is_source(name, value, vector))
+        if DEFAULT_VECTOR in vectors:  # that vector is read under both names
+            vectors.add(UNNAMED)
+        return vectors
+
+    def changes_source(self, values: JsonObject, stored: JsonObject) -> bool:
+        """Return True if writing `values` to the object `stored` changes a source of a computed vector."""
+        return bool(self.computed_from(self._changes(values, stored)))
+
+    def changes_text(self, values: JsonObject, stored: JsonObject) -> bool:
+        """Return True if `values` give the object `stored` a new text. A removal does not count."""
+        return self._has_text(self._changes(values, stored))
+
+    def _changes(self, values: JsonObject, stored: JsonObject) -> JsonObject:
+        """Return the items of `values` that differ from the stored object. Removing an empty text is not a change."""
+        wanted = ObjectContent.of(orjson.loads(encode_json({"properties": values}, "changes")))
+        found = ObjectContent.of(stored)
+        unequal = differences(wanted, found, self._definition)
+        return {
+            name: value
+            for name, value in values.items()
+            if name in unequal and (value is not None or found.properties.get(name) not in ("", []))
+        }
+
+    def _is_source(self, name: str, value: Any, vector: str) -> bool:
+        if listed := self._listed_sources(vector):
+            return name in listed
+        return self._is_text(name, value) and not self._is_skipped(name, vector)
+
+    def _listed_sources(self, vector: str) -> list[str]:
+        """Return the source properties that a vector's settings list, including the fields of multimodal models."""
+        settings = module_settings(self.computed[vector]).items()
+        return [
+            name for key, names in settings if key == "properties" or key.endswith("Fields") for name in names or ()
+        ]
+
+    def _is_skipped(self, name: str, vector: str) -> bool:
+        by_module = section(self._properties.get(name), "moduleConfig")
+        settings = section(by_module, module_of(self.computed[vector]))
+        return settings.get("skip") is True  # servers ignore "true" and 1
+
+    def _has_text(self, values: JsonObject) -> bool:
+        return any(value is not None and self._is_text(name, value) for name, value in values.items())
+
+    def _is_text(self, name: str, value: Any) -> bool:
+        """Return True for a text property. For a property that is not in the class yet, guess from `value`."""
+        if name in self._properties:
+            return self._data_type(name) in _TEXTS
+        return value is None or isinstance(value, (str, list, tuple))
+
+    def _data_type(self, name: str) -> str:
+        return data_type_of(self._properties[name]) if name in self._properties else ""
+
+    # What a server does with the plain patch `body`
+
+    def left_to_server(self, body: JsonObject) -> set[str]:
+        """Return the names of the computed vectors that the patch does not supply, and leaves to the server."""
+        given = vectors_of(body).keys()
+        # The unnamed vector of a patch stands for the only named vector of a class.
+        supplies_only_vector = UNNAMED in given and len(vectors_by_name(self._definition)) == 1
+        if supplies_only_vector or not (given or body["properties"]):
+            return set()
+        return self.computed.keys() - given
+
+    def keeps_removed_text(self, body: JsonObject) -> bool:
+        """Return True if the patch removes a text that would stay in a vector."""
+        values: JsonObject = body["properties"]
+        removed = {name: None for name, value in values.items() if value is None and self._is_text(name, None)}
+        return bool(self.left_to_server(body) & self.computed_from(removed))
+
+    def needless_vectors(self, body: JsonObject) -> list[str]:
+        """Return the vectors that the server computes again, although the patch has none of their sources."""
+        values: JsonObject = body["properties"]
+        at_risk = self.left_to_server(body) if values else self.computed.keys() - vectors_of(body).keys()
+        unrelated = sorted(at_risk - self.computed_from(values))
+        return [each for each in unrelated if self._is_embedded_anyway(each, body, changes_text=self._has_text(values))]
+
+    def ignored_sources(self, body: JsonObject) -> list[str]:
+        """Return the sources in the patch whose change the server ignores, because they are not texts."""
+        ignored: list[str] = []
+        for vector in sorted(self.left_to_server(body)):
+            listed = module_settings(self.computed[vector]).get("properties") or ()
+            for name, value in body["properties"].items():
+                is_unseen = value is None or (name in listed and "tenant" not in body)
+                if is_unseen and not self._is_text(name, value) and self._is_source(name, value, vector):
+                    ignored.append(name)
+        return ignored
+
+    def embedded_dates(self, body: JsonObject | None = None) -> dict[str, list[str]]:
+        """Return the date and uuid properties that the server embeds in the patch, by the name of the vector.
+
+        Without `body`, return those for any patch of a text. A patch that has all these values embeds none of them.
+        """
+        values: JsonObject = body["properties"] if body else {}
+        vectors = self.left_to_server(body) & self.computed_from(values) if body else set(self.computed)
+        dates = [name for name in self._properties if self._data_type(name) in _READ_AS_TEXTS]
+        embedded: dict[str, list[str]] = {}
+        for vector in sorted(vectors):
+            names = [name for name in dates if not self._is_skipped(name, vector)]
+            if not self._listed_sources(vector) and any(values.get(name) is None for name in names):
+                embedded[vector] = names
+        return embedded
+
+    def _is_embedded_anyway(self, vector: str, body: JsonObject, *, changes_text: bool) -> bool:
+        """Return True if the server computes `vector` again for a patch that changes none of its sources."""
+        compares_all_texts = vector != UNNAMED or bool(self._listed_sources(vector))
+        return "tenant" in body or (changes_text and compares_all_texts)
+
+    # What the client sends instead
+
+    def needs_workaround(self, body: JsonObject) -> bool:
+        """Return True if the plain patch could compute a vector needlessly, or leave a removed value in it."""
+        for vector in self.left_to_server(body):
+            if "tenant" in body:
+                return True
+            for name, value in body["properties"].items():
+                if self._is_source(name, value, vector):
+                    if value is None:
+                        return True
+                elif self._is_embedded_anyway(vector, body, changes_text=self._is_text(name, value)):
+                    return True
+        return False
+
+    def plan(self, body: JsonObject, stored: JsonObject, filler: str) -> PatchPlan:
+        """Decide how to patch the object `stored`. `filler` stands in for the last text of a vector."""
+        changes = self._changes(body["properties"], stored)
+        vectors = self.left_to_server(body)
+        outdated = vectors & self.computed_from(changes)
+        after = section(stored, "properties") | body["properties"]
+        placeholders = {
+            name: self._placeholder(name, outdated, after, filler)
+            for name, value in changes.items()
+            if outdated and value is None and self._data_type(name) in _TEXTS
+        }
+        changes_text = bool(placeholders) or self._has_text(changes)
+        kept = vectors - outdated
+        sent_back = {each for each in kept if self._is_embedded_anyway(each, body, changes_text=changes_text)}
+        return PatchPlan(placeholders, kept, sent_back)
+
+    def _placeholder(self, name: str, vectors: Collection[str], after: JsonObject, filler: str) -> Any:
+        """Return a placeholder to write to the text property `name` before removing it, to recompute `vectors`.
+
+        The placeholder is normally an empty string or list. If a vector would have no source text left, the server
+        keeps the old vector, or the model provider rejects the request. The placeholder is then `filler`. `after`
+        holds the object's properties after the patch.
+        """
+        is_last = any(
+            self._is_source(name, None, vector)
+            and not module_settings(self.computed[vector]).get("vectorizeClassName")
+            and not any(value and self._is_source(other, value, vector) for other, value in after.items())
+            for vector in vectors
+        )
+        if self._data_type(name).endswith("[]"):
+            return [filler] if is_last else []
+        if is_last:
+            return filler
+        return INVISIBLE_TEXT if name in self._never_blank else ""
+
+    def raced_vectors(
+        self, values: JsonObject, kept: Collection[str], before: JsonObject, after: JsonObject
+    ) -> set[str]:
+        """Return the vectors that may not fit the object, because another writer changed it during a patch.
+
+        `before` and `after` are the object as it was read around the patch, which wrote `values`. `kept` names the
+        vectors that the patch should not have changed.
+        """
+        old, new = section(before, "properties"), section(after, "properties")
+        others = {name: new.get(name) for name in {*old, *new} - {*values} if old.get(name) != new.get(name)}
+        from_others, from_patch = self.computed_from(others), self.computed_from(values)
+        old_vectors, new_vectors = vectors_of(before), vectors_of(after)
+        raced: set[str] = set()
+        for name in self.computed:
+            # A kept vector that has changed is the other writer's, and may lack what the patch wrote.
+            # Any other vector is the patch's, and may lack what the other writer wrote.
+            is_of_other_writer = name in kept and old_vectors.get(name) != new_vectors.get(name)
+            if name in (from_patch if is_of_other_writer else from_others):
+                raced.add(name)
+        return raced
