@@ -256,10 +256,10 @@ class VectorRules:
         from_others, from_patch = self.computed_from(others), self.computed_from(values)
         old_vectors, new_vectors = vectors_of(before), vectors_of(after)
         raced: set[str] = set()
-        for name in self.computed:
+        for name in self.computed.keys() & new_vectors.keys():
             # A kept vector that has changed is the other writer's, and may lack what the patch wrote.
             # Any other vector is the patch's, and may lack what the other writer wrote.
-            is_of_other_writer = name in kept and old_vectors.get(name) != new_vectors.get(name)
+            is_of_other_writer = name in kept and old_vectors.get(name) != new_vectors[name]
             if name in (from_patch if is_of_other_writer else from_others):
                 raced.add(name)
         return raced
