@@ -17,7 +17,14 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, TypeVar
 
 from weaviate._server.catalog import ClassNotLoadedError, is_loading, visible_class
-from weaviate._server.error_texts import LONG_WAITS, is_class_missing, is_upload_cut, lacks_leader, waits_for
+from weaviate._server.error_texts import (
+    LONG_WAITS,
+    is_class_missing,
+    is_half_stored,
+    is_upload_cut,
+    lacks_leader,
+    waits_for,
+)
 from weaviate._server.replicas import ReplicasUnknownError
 from weaviate.config import Retry
 from weaviate.connect.flow import Pause, intercept
@@ -180,7 +187,7 @@ class Patience:
         if attempts.was_sent:
             mark_sent_earlier(error)
         attempts.was_sent = not isinstance(error, WeaviateConnectionError) or error.sent
-        if self._policy.settings is None or self._is_over:
+        if self._policy.settings is None or self._is_over or is_half_stored(str(error)):
             return False
         if waits := _retry_limit(error):
             return (yield from self.wait_for(waits, attempts))

@@ -4,11 +4,12 @@ from uuid import UUID
 
 import pytest
 
-from tests.support.stand_ins import answer
+import weaviate
+from tests.support.stand_ins import URL, ScriptedLocalMode, answer
 from tests.unit.batch.fault_server import FaultServer, batch_on
 from weaviate import Retry, UnexpectedStatusCodeException, WeaviateErrorRetryConf
 from weaviate._core.objects import ObjectContent
-from weaviate._server.error_texts import is_half_stored
+from weaviate._server.error_texts import is_half_stored, waits_for
 from weaviate.migration.object_access import ObjectAccess
 
 IDS = [str(UUID(int=number)) for number in range(4)]
@@ -81,6 +82,33 @@ def test_the_error_of_a_single_write_says_how_to_repair_the_object(text, is_half
 
     assert ("half stored" in str(error), "data_object.update" in str(error)) == (is_half, is_half)
     assert is_half_stored(text) == is_half
+
+
+def test_the_error_of_a_replica_gets_no_retries_of_a_restart():
+    of_restart = 'cannot achieve consistency level "ALL": read error'
+
+    assert waits_for(of_restart) > 0
+    assert waits_for(f"{of_restart}: {OF_NEW}") == 0
+
+
+@pytest.mark.parametrize("upsert", [False, True])
+def test_an_update_does_not_send_a_half_stored_object_again_after_a_restart(upsert):
+    def fail_and_restart(request, send):
+        if request.method == "PATCH":
+            probes.append(answer(503))
+            return answer(500, {"error": [{"message": OF_UPDATE}]})
+        return probes.pop() if probes and request.target.endswith("/ready") else send(request)
+
+    probes = []
+    server = ScriptedLocalMode(fail_and_restart)
+    client = weaviate.Client(URL, transport=server)
+    client.data_object.create({"n": 0}, "Article", IDS[0])
+
+    with pytest.warns(UserWarning, match="half stored"):
+        (item,) = client.batch.update_objects("Article", [{"id": IDS[0], "n": 1}], upsert=upsert).failed
+
+    assert (item.stored, item.attempts) == (None, 1)
+    assert [each.method for each in server.requests].count("PATCH") == 1
 
 
 class Transfer:
