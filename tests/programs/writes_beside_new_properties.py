@@ -4,11 +4,15 @@
 
 The runs take turns with the kinds of writes in `WRITES`. Each object that was reported as stored must be found by a
 vector search, by a keyword and by a filter. Otherwise the program exits with status 1. A run in which nothing was half
-stored proves little, so the program prints that count too. With `--replicas 3`, a search sees only one of the replicas.
+stored proves little, so the program prints that count too.
+
+With `--replicas 3`, the writes use the consistency level `ALL`. With `--level QUORUM`, or on three nodes without
+replicas, the program finds the cases in which the server itself hides the error. The manual names them.
 """
 
 import argparse
 import asyncio
+import logging
 import sys
 import threading
 import time
@@ -33,16 +37,18 @@ class Run:
         self.client, self.name, self.args = client, name, args
         self.written, self.failed = set(), {}
         self.is_adding = False
-        client.schema.create_class(self.definition("word"))
+        self.level = args.level if args.replicas > 1 else None
+        self.settings = RETRIES | {"consistency_level": self.level}
+        client.schema.create_class(self.definition("int"))
 
-    def definition(self, tokenization):
+    def definition(self, type_of_size):
         return {
             "class": self.name,
             "vectorizer": "none",
             "vectorIndexType": "flat",
             "invertedIndexConfig": {"indexNullState": True},
             "replicationConfig": {"factor": self.args.replicas},
-            "properties": [prop("text", "text", tokenization=tokenization), prop("n", "int"), prop("next", self.name)],
+            "properties": [prop("size", type_of_size), prop("text", "text"), prop("n", "int"), prop("next", self.name)],
         }
 
     @contextmanager
@@ -50,7 +56,7 @@ class Run:
         has_ended = threading.Event()
 
         def add():
-            while not (may_begin() or has_ended.wait(0.01)):
+            while not (may_begin() or has_ended.wait(0.05)):
                 pass
             for number in range(PROPERTIES):
                 with suppress(WeaviateBaseError):  # a migration may have the name
@@ -73,7 +79,7 @@ class Run:
         while len(self.written) < (count or 3000) and (count or self.is_adding):
             number = len(self.written)
             self.written.add(uid(number))
-            yield uid(number), {"text": "tides", "n": number}, [1.0, number + 1.0]
+            yield uid(number), {"text": "tides", "n": number, "size": 1}, [1.0, number + 1.0]
 
     def dicts(self, count=None):
         return ({"id": uuid, **values, "vector": vector} for uuid, values, vector in self.rows(count))
@@ -102,7 +108,7 @@ class Run:
 
 
 def batch_with_retries(run, url):
-    with weaviate.Client(url) as client, run.adding_properties(), client.batch(**RETRIES) as batch:
+    with weaviate.Client(url) as client, run.adding_properties(), client.batch(**run.settings) as batch:
         for uuid, values, vector in run.rows():
             batch.add_data_object(values, run.name, uuid, vector)
     run.report(batch.failed_objects)
@@ -111,7 +117,7 @@ def batch_with_retries(run, url):
 def asyncio_batch_with_retries(run, url):
     async def write():
         async with weaviate.AsyncClient(url) as client:
-            async with client.batch(**RETRIES) as batch:
+            async with client.batch(**run.settings) as batch:
                 for uuid, values, vector in run.rows():
                     await batch.add_data_object(values, run.name, uuid, vector)
             run.report(batch.failed_objects)
@@ -122,12 +128,13 @@ def asyncio_batch_with_retries(run, url):
 
 def import_with_retries(run, url):
     with weaviate.Client(url) as client, run.adding_properties():
-        client.batch.configure(**RETRIES)
+        client.batch.configure(**run.settings)
         run.report(client.batch.import_objects(run.dicts(), run.name).failed)
 
 
 def bulk_upsert(run, url):
     with weaviate.Client(url) as client, run.adding_properties():
+        client.batch.configure(**run.settings)
         run.report(client.batch.update_objects(run.name, run.dicts(200), upsert=True).failed)
 
 
@@ -135,31 +142,34 @@ def single_upserts(run, url):
     with weaviate.Client(url) as client, run.adding_properties():
         for uuid, values, vector in run.rows():
             try:
-                client.data_object.replace(values, run.name, uuid, vector, upsert=True)
+                client.data_object.replace(values, run.name, uuid, vector, run.level, upsert=True)
             except WeaviateBaseError as error:
                 run.failed[uuid] = str(error)
 
 
 def migration_to_alias(run, url):
-    migrate(run, url, alias=True, may_begin=lambda: run.client.schema.exists(f"{run.name}_v2"))
+    migrate(run, url, alias=True, may_begin=lambda: is_being_filled(run.client, f"{run.name}_v2"))
 
 
 def migration_with_refill(run, url):
-    def is_refilling():
-        with suppress(WeaviateBaseError):
-            return run.client.schema.get(run.name)["properties"][0]["tokenization"] == "lowercase"
+    migrate(run, url, alias=False, may_begin=lambda: is_being_filled(run.client, run.name))
 
-    migrate(run, url, alias=False, may_begin=is_refilling)
+
+def is_being_filled(client, name):
+    with suppress(WeaviateBaseError):
+        is_new = client.schema.get(name)["properties"][0]["dataType"] == ["number"]
+        return is_new and client.data_object.exists(uid(0), class_name=name)
+    return False
 
 
 def migrate(run, url, *, alias, may_begin):
-    """Change a tokenization, and apply the schema again for as long as an error says so."""
+    """Change a data type, and apply the schema again for as long as an error says so."""
     with weaviate.Client(url) as client:
-        assert not client.batch.import_objects(run.dicts(600), run.name).failed
+        assert not client.batch.import_objects(run.dicts(800), run.name).failed
         with run.adding_properties(may_begin):
             for attempts_left in (2, 1, 0):
                 try:
-                    client.schema.apply(run.definition("lowercase"), alias=alias, accept=["writers"], progress=False)
+                    client.schema.apply(run.definition("number"), alias=alias, accept=["writers"], progress=False)
                     break
                 except MigrationError as error:
                     if "has the new schema" in str(error):
@@ -204,9 +214,11 @@ def main():
     parser.add_argument("--runs", type=int, default=20)
     parser.add_argument("--three-nodes", action="store_true")
     parser.add_argument("--replicas", type=int, default=1)
+    parser.add_argument("--level", default="ALL")
     parser.add_argument("--async-indexing", action="store_true")
     args = parser.parse_args()
     warnings.filterwarnings("ignore", ".*were not (stored|updated)")
+    logging.getLogger("weaviate").setLevel(logging.ERROR)
     settings = {"ASYNC_INDEXING": str(args.async_indexing).lower()}
     with server_or_cluster(args.version, settings, three_nodes=args.three_nodes) as url:
         return run_all(url, args)

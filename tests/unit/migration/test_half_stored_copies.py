@@ -50,7 +50,7 @@ def test_a_refill_stores_the_other_objects_and_then_reports_the_half_stored_one(
     assert list(error.failed) == [(tenant, ONE)]
     assert "Article has the new schema" in str(error)
     assert "call data_object.update twice" in str(error)
-    assert f"Article {ONE}" in caplog.text
+    assert f"half stored: {ONE}" in caplog.text
     assert scene.objects() == CONVERTED
     assert scene.is_tidy()
 
