@@ -257,9 +257,13 @@ class VectorRules:
         old_vectors, new_vectors = vectors_of(before), vectors_of(after)
         raced: set[str] = set()
         for name in self.computed.keys() & new_vectors.keys():
-            # A kept vector that has changed is the other writer's, and may lack what the patch wrote.
-            # Any other vector is the patch's, and may lack what the other writer wrote.
-            is_of_other_writer = name in kept and old_vectors.get(name) != new_vectors[name]
-            if name in (from_patch if is_of_other_writer else from_others):
+            has_changed = old_vectors.get(name) != new_vectors[name]
+            if name in kept and has_changed:  # it is the other writer's, and may lack what the patch wrote
+                is_raced = name in from_patch
+            elif name in from_others:  # it may be the patch's, and lack what the other writer wrote
+                is_raced = True
+            else:  # the other writer may have sent the old vector back, over the new one of the patch
+                is_raced = bool(others) and name in from_patch and name not in kept and not has_changed
+            if is_raced:
                 raced.add(name)
         return raced

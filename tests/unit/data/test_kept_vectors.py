@@ -312,6 +312,17 @@ def test_a_removal_is_logged_if_another_writer_sets_the_text_between_its_patches
     assert RACE in caplog.text
 
 
+def test_a_removal_notices_that_another_writer_has_sent_the_old_vector_back():
+    memos = Memos(tenant="anna")
+    (old,) = embed(["salary tides"])
+    memos.at("GET", 2, lambda: memos.other.data_object.update({"likes": 5}, "Memo", ONE, old, tenant="anna"))
+
+    memos.update({"note": None})
+
+    again = memos.patches()[-1]
+    assert (again["properties"], "vector" in again) == ({}, False)
+
+
 @each_tenant
 def test_another_writer_of_a_number_causes_no_further_patch_and_no_line(tenant, caplog):
     memos = Memos(NAMED, tenant)
