@@ -270,7 +270,7 @@ def test_a_bulk_update_that_meets_another_writer_is_logged_and_not_written_again
     assert RACE in caplog.text
 
 
-@pytest.mark.parametrize("values", [{"likes": 2}, {"note": "public"}])
+@pytest.mark.parametrize("values", [{"likes": 2}, {"note": "for everybody"}])
 def test_an_object_of_a_tenant_is_embedded_again_by_a_patch_without_values(values, caplog):
     memos = Memos(NAMED, "anna")
     memos.at("PATCH", 1, memos.edit(title="island"))
