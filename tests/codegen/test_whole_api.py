@@ -256,6 +256,18 @@ def test_new_metadata_is_asked_for_and_read(newer, api, validation):
     ]
 
 
+def test_a_search_with_a_depth_gets_new_metadata_from_its_search(newer, query):
+    marked = [{"text": "Tid"}]
+    newer.reply = {"results": [found(chance=0.5, chancePresent=True, highlights=marked)], "totalHits": 70}
+
+    answer = query.with_bm25("tide", depth=9).with_additional(["chance", "totalHits", "highlights { text }"]).do()
+
+    search, objects = newer.messages
+    assert search["metadata"]["chance"]
+    assert "chance" not in objects["metadata"]
+    assert additional(answer) == [{"chance": 0.5, "highlights": marked, "totalHits": 70}]
+
+
 def test_a_new_provider_works_like_the_others(newer, query):
     text = {"result": "Waves", "metadata": {"acme": {"usage": {"totalTokens": 9}}}}
     newer.reply = {"results": [found() | {"generative": {"values": [text]}}]}
