@@ -187,3 +187,12 @@ def test_a_model_replaces_the_object_that_was_stored_with_its_sets_unsorted(clie
     [after] = client.data_object.iterate("Post")
     assert not result.failed
     assert (after["id"], after["properties"].keys()) == (before["id"], before["properties"].keys())
+
+
+def test_errors_list_only_the_fields_of_a_model_with_a_set(client):
+    rows = [Place(names={"a", "b"})]
+
+    with pytest.raises(ValueError, match=r"no column 'name', they have names$"):
+        client.batch.import_objects(rows, "Place", uuid="content", columns=["name"])
+    with pytest.warns(UserWarning, match=r"not among the columns: names\. See"):
+        client.batch.import_objects(rows, "Place", uuid="content", vector=weaviate.Embed(list, "name"))
