@@ -55,9 +55,9 @@ class LegacyUuids:
         """
         contents: list[JsonObject] = []
         if UNSORTED_COLUMN in original:  # all earlier releases hashed the row with these values
+            content = self.unsorted_content(original)
             original = original | original[UNSORTED_COLUMN]
             row = self._plan.edits.edit_row(original)
-            content = self._current.content(row, {}, is_converted=True)
             contents.append(content)
         contents += self._older_contents(row, content, is_converted=is_converted)
         if not self._source.has_cells and (self._unselected or original is not row):
@@ -69,6 +69,11 @@ class LegacyUuids:
             with suppress(*ROW_ERRORS):  # no release could store a row whose content is not valid JSON
                 uuids += [self._current.uuid(older, name) for name in (self._plan.request.class_name, *names)]
         return uuids
+
+    def unsorted_content(self, original: JsonObject) -> JsonObject:
+        """Return the dict that releases up to 0.20.0 hashed for a row that has the `UNSORTED_COLUMN`."""
+        row = self._plan.edits.edit_row(original | original[UNSORTED_COLUMN])
+        return self._current.content(row, {}, is_converted=True)
 
     def _older_contents(self, row: JsonObject, content: JsonObject, *, is_converted: bool) -> Iterator[JsonObject]:
         """Yield the dicts that versions 0.1.0 to 0.3.0 hashed for a row, where they may differ from `content`."""

@@ -51,7 +51,7 @@ INVISIBLE_TEXT = "\N{ZERO WIDTH SPACE}"
 
 
 class PatchPlan(NamedTuple):
-    """How to patch one stored object.
+    """The plan for the patches of one stored object.
 
     `placeholders` has a value for each text that is emptied first, and removed by a second patch. `kept` names the
     vectors whose sources stay the same. `sent_back` names those of them that the server would compute again.

@@ -196,3 +196,16 @@ def test_errors_list_only_the_fields_of_a_model_with_a_set(client):
         client.batch.import_objects(rows, "Place", uuid="content", columns=["name"])
     with pytest.warns(UserWarning, match=r"not among the columns: names\. See"):
         client.batch.import_objects(rows, "Place", uuid="content", vector=weaviate.Embed(list, "name"))
+
+
+def test_a_model_with_a_set_is_also_found_if_its_int_has_become_a_float(client):
+    class Offer(pydantic.BaseModel):
+        tags: set[str]
+        price: float
+
+    offer = Offer(tags={f"word{number}" for number in range(20)}, price=2)
+    client.batch.import_objects([with_lists_as_iterated(offer.model_dump()) | {"price": 2}], "Offer", uuid="content")
+
+    client.batch.import_objects([offer], "Offer", uuid="content")
+
+    assert len(list(client.data_object.iterate("Offer"))) == 1

@@ -9,8 +9,8 @@ import pytest
 import weaviate
 from tests.support.definitions import prop
 from tests.support.expiring_classes import typed
-from tests.support.stand_ins import DisguisedLocalMode, client_of
-from weaviate.exceptions import QueryValueError
+from tests.support.stand_ins import DisguisedLocalMode, answer, client_of
+from weaviate.exceptions import QueryValueError, UnexpectedStatusCodeException
 from weaviate.warnings import WeaviateWarning
 
 NOTE = {
@@ -153,3 +153,15 @@ def test_a_mock_gets_no_lookup():
     client.query.get("Note", ["day"]).with_where({"path": "day", "operator": "LessThan", "valueText": "2024-06"}).do()
 
     assert not any("schema" in request.url.path for request in mock.requests)
+
+
+def test_a_key_that_may_not_read_the_class_leaves_an_exact_range_to_the_server(server):
+    server.answers["/v1/schema/Note"] = answer(403, {"error": [{"message": "forbidden"}]})
+    client = server.client()
+
+    with pytest.warns(WeaviateWarning, match="exact=True has no effect on a range"):
+        result = client.batch.delete_objects(Note, Note.whole < "2024-06-15", exact=True)
+    with pytest.raises(UnexpectedStatusCodeException, match="403"):
+        client.batch.delete_objects(Note, (Note.whole < "2025") & (Note.day == DAYS[2]), exact=True)
+
+    assert result["results"]["successful"] == 2

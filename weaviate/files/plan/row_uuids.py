@@ -6,6 +6,7 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, Protocol
 
 from weaviate._compat.legacy_uuids import LegacyUuids
+from weaviate._compat.unsorted_sets import UNSORTED_COLUMN
 from weaviate._core.arguments import get_valid_uuid
 from weaviate._core.definitions import data_type_of, omit
 from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
@@ -142,7 +143,10 @@ class RowUuids:
             original = part.original_row(position)
             candidates = [self._content.uuid(content, name) for name in names]
             candidates += self._legacy.uuids(row, original, content, names, is_converted=is_converted)
-            candidates += self._numbers.uuids(content) if self._numbers else ()
+            if self._numbers:
+                candidates += self._numbers.uuids(content)
+                if UNSORTED_COLUMN in original:
+                    candidates += self._numbers.uuids(self._legacy.unsorted_content(original))
             self._add_older(position, uuid, candidates)
         return uuid
 
