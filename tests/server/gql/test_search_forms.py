@@ -136,6 +136,15 @@ def test_on_a_server_without_boosts_the_error_names_the_version(weaviate_url, na
             query.do()
 
 
+def test_an_aggregate_with_a_depth_counts_the_matches_of_every_target(client, name):
+    vectors = {"cover": [1.0, 0.0], "plot": [2.0, 3.0]}  # each is near another object
+    query = client.query.aggregate(name).with_meta_count()
+
+    query.with_near_vector({"vectorPerTarget": vectors}, target=list(vectors), distance=0.01, depth=1000)
+
+    assert query.do()["data"]["Aggregate"][name] == [{"meta": {"count": 2}}]
+
+
 @pytest.mark.since("1.39")
 @pytest.mark.not_for("memory", "file", "reopened", "http", "http_without_graphql", reason="only a server can panic")
 def test_an_aggregate_with_two_vectors_for_one_target_is_refused_without_a_panic(weaviate_url, name):
