@@ -409,6 +409,18 @@ def test_an_update_leaves_the_queue_of_another_thread_alone(client):
         assert values(client) == ["new", "b"]
 
 
+def test_an_update_in_a_task_of_the_block_logs_that_it_overtakes_the_queue(caplog):
+    async def main():
+        async with weaviate.AsyncClient(":memory:") as client, client.batch as batch:
+            await client.data_object.create({"title": "a"}, "Article")
+            await batch.add_data_object({"title": "c"}, "Article", C)
+            await asyncio.create_task(client.batch.update_objects("Article", {"title": "new"}, all_objects=True))
+
+    asyncio.run(main())
+
+    assert "call flush() first" in caplog.text
+
+
 def test_an_update_in_a_callback_leaves_the_queue_alone(client):
     seen = []
 
