@@ -19,8 +19,7 @@ def changed_in_place(item: Any) -> list[str]:
     model = item.__class__
     fields: Mapping[str, Any] = {} if is_table_model(model) else getattr(model, "model_fields", {})
     unset = sorted(fields.keys() - item.model_fields_set)
-    values: Mapping[str, object] = vars(item) if unset else {}
-    changed = [name for name in unset if _differs_from_default(values.get(name), fields[name])]
+    changed = [name for name in unset if _differs_from_default(item.__dict__.get(name), fields[name])]
     if changed and _may_change_defaults(model):
         log_once(f"An update leaves out the unset {', '.join(changed)} of {model.__name__}. To send one, assign it")
         return []
