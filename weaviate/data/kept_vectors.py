@@ -16,7 +16,7 @@ from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import section, vectors_by_name
 from weaviate._core.objects import vector_fields, vectors_of
 from weaviate._server.catalog import Catalog, when_loaded
-from weaviate._server.error_texts import RACES, is_failed_embedding, is_half_stored
+from weaviate._server.error_texts import RACES, is_failed_embedding, is_half_stored, is_wrong_vector_length
 from weaviate._server.objects import get_object
 from weaviate.data import vector_notices
 from weaviate.data.blank_texts import exposed_properties
@@ -50,6 +50,16 @@ class _Update:
 
     def send_plain(self) -> Flow[None]:
         return update_object(self.apis, self.body, self.references, self.level, self.sent)
+
+    def send_with_former_lengths(self, stored: JsonObject) -> Flow[None]:
+        """Send the plain patch, and restore each vector of the object `stored` whose length has changed since.
+
+        With a flat index, Weaviate 1.30 stores a vector of the wrong length before it rejects the patch.
+        """
+        before, after = vectors_of(stored), vectors_of((yield from self._read_again()))
+        replaced = {name for name in before.keys() & after.keys() if len(before[name]) != len(after[name])}
+        body = self._body(self.body["properties"], stored, replaced)
+        yield from update_object(self.apis, body, self.references, self.level, self.sent)
 
     def read(self) -> Flow[JsonObject | None]:
         name, tenant = self.body["class"], self.body.get("tenant")
@@ -251,10 +261,16 @@ def _remove_from_vectors(connection: BaseConnection, update: _Update) -> Flow[No
         yield from update.send_with_workarounds(rules, stored, filler=INVISIBLE_TEXT)
     except UnexpectedStatusCodeException as error:
         plain_embeds_too = "tenant" in body or rules.changes_text(body["properties"], stored)
-        if plain_embeds_too or not is_failed_embedding(str(error)):
+        if plain_embeds_too:
             raise
-        yield from update.send_plain()
-        log_kept_text(name, "got an error from the vectorizer, which may lack its API key")
+        if is_failed_embedding(str(error)):
+            yield from update.send_plain()
+            log_kept_text(name, "got an error from the vectorizer, which may lack its API key")
+        elif is_wrong_vector_length(str(error)):  # the class has the user's own vectors, from another model
+            yield from update.send_with_former_lengths(stored)
+            log_kept_text(name, "found that the vectors of the class have another length than those of the vectorizer")
+        else:
+            raise
 
 
 def _recent_rules(connection: BaseConnection, name: str) -> Flow[VectorRules | None]:

@@ -236,6 +236,31 @@ def test_a_text_is_removed_although_the_vectorizer_fails(caplog):
     assert "may lack its API key" in caplog.text
 
 
+def test_a_text_is_removed_although_own_vectors_have_another_length_than_the_vectorizers(caplog):
+    memos = Memos()
+    error = "new node has a vector with length 4. Existing nodes have vectors with length 2"
+    memos.at("PATCH", 1, lambda: answer(500, {"error": [{"message": error}]}))
+
+    memos.update({"note": None})
+
+    assert memos.values() == {"title": "tides"}
+    assert "vector" not in memos.patches()[-1]
+    assert "another length" in caplog.text
+
+
+def test_an_own_vector_is_restored_if_the_server_has_stored_one_of_the_wrong_length():
+    memos = Memos()
+    stored = memos.other.data_object.get_by_id(ONE, class_name="Memo", with_vector=True)
+    error = "update vector index: insert doc id 2 to vector index: insert called with a vector of the wrong size"
+    memos.at("PATCH", 1, lambda: answer(500, {"error": [{"message": error}]}))
+    memos.at("GET", 2, lambda: answer(200, stored | {"vector": [1.0, 2.0, 3.0, 4.0]}))
+
+    memos.update({"note": None})
+
+    assert memos.values() == {"title": "tides"}
+    assert memos.patches()[-1]["vector"] == stored["vector"]
+
+
 @pytest.mark.parametrize(("tenant", "values"), [("anna", {}), (None, {"title": "waves"})])
 def test_a_failed_embedding_that_the_plain_patch_needs_too_is_not_repeated(tenant, values):
     memos = Memos(tenant=tenant)
