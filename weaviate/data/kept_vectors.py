@@ -260,7 +260,9 @@ def _remove_from_vectors(connection: BaseConnection, update: _Update) -> Flow[No
         # A cancelled call leaves the filler stored, and no job reports that. So it must not be a word.
         yield from update.send_with_workarounds(rules, stored, filler=INVISIBLE_TEXT)
     except UnexpectedStatusCodeException as error:
-        plain_embeds_too = "tenant" in body or rules.changes_text(body["properties"], stored)
+        # With a tenant, 1.30 embeds for any patch, and 1.24 does not.
+        always_embeds = "tenant" in body and connection.apis.release >= (1, 30)
+        plain_embeds_too = always_embeds or rules.changes_text(body["properties"], stored)
         if plain_embeds_too:
             raise
         if is_failed_embedding(str(error)):

@@ -236,6 +236,17 @@ def test_a_text_is_removed_although_the_vectorizer_fails(caplog):
     assert "may lack its API key" in caplog.text
 
 
+def test_a_text_of_a_tenant_is_removed_although_the_vectorizer_of_an_old_server_fails():
+    memos = Memos(tenant="anna")
+    memos.at("GET", 1, lambda: answer(200, {"version": "1.24.0", "modules": {MODULE: {}}}), path="/v1/meta")
+    memos.own = memos.client(retry=None)
+    memos.at("PATCH", 1, lambda: NO_KEY)
+
+    memos.update({"note": None})
+
+    assert memos.values() == {"title": "tides"}
+
+
 def test_a_text_is_removed_although_own_vectors_have_another_length_than_the_vectorizers(caplog):
     memos = Memos()
     error = "new node has a vector with length 4. Existing nodes have vectors with length 2"
