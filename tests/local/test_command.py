@@ -114,7 +114,8 @@ def test_a_port_in_use() -> None:
     ],
 )
 def test_errors_at_start(arguments: list[str], env: dict[str, str], message: str) -> None:
-    done = run("--port", "0", *arguments, env=env)
+    port = [] if "--port" in arguments else ["--port", "0"]
+    done = run(*port, *arguments, env=env)
 
     assert (done.returncode, done.stdout) == (1, "")
     assert message in done.stderr

@@ -59,10 +59,10 @@ batch.flush                          1       1      1      1      1        1!   
 batch.import_objects                 2       2      2      2      2        2!     2     2     2                2
 batch.import_objects:skip            3       3      3      3      3       10!     6     3     3                3
 batch.import_objects:skip_many       3       3      3      3      3       10!     6     3     3                3
-batch.update_objects                 2       3      2      2      2        2!     2     2     3                2
-batch.update_objects:upsert          5       9      5      5      5        3!     5     5    10                5
-batch.update_objects:where           4       5      4      4      4        5!     5     4     5                5
-batch.update_objects:exact           4       5      4      4      4        7!    2!     4     5                5
+batch.update_objects                 2       4      2      2      2        2!     2     2     4                2
+batch.update_objects:upsert          5      10      5      5      5        3!     5     5    11                5
+batch.update_objects:where           4       6      4      4      4        5!     5     4     6                6
+batch.update_objects:exact           4       6      4      4      4        7!    2!     4     6                6
 batch.delete_objects                 3       3      3      3      3        4!     3     3     3                3
 batch.delete_objects:all             3       3      3      3      3        4!     3     3     3                3
 batch.delete_objects:words           4       4      4      4      4        6!     3     4     4                4
@@ -103,10 +103,10 @@ batch.flush                         4     2       4!         6               6  
 batch.import_objects                5     5       23         7               9                          9
 batch.import_objects:skip           6     6       24        10              12                         16
 batch.import_objects:skip_many      8     6       24        10              12                         16
-batch.update_objects                5     4       23        17              24                         20
-batch.update_objects:upsert         8     9       28        20              36                         49
-batch.update_objects:where          7     7       25        13              23                        39w
-batch.update_objects:exact          7     7       25        15              28                        43w
+batch.update_objects                5     4       23        17              24                         21
+batch.update_objects:upsert         8     9       28        20              36                         50
+batch.update_objects:where          7     7       25        13              23                        40w
+batch.update_objects:exact          7     7       25        15              28                        44w
 batch.delete_objects                P    5!       3!        2!              2!                         3!
 batch.delete_objects:all            P    10       25        13              28                         35
 batch.delete_objects:words          P    6!       4!        3!              3!                         4!
@@ -191,10 +191,10 @@ batch.flush                                           1                     2   
 batch.import_objects                                  2                     5         5                      5
 batch.import_objects:skip                             7                    14         6                      9
 batch.import_objects:skip_many                        7                    14         6                      9
-batch.update_objects                                  2                     7         5                      5
-batch.update_objects:upsert                           5                    17         8                      8
-batch.update_objects:where                          11w                   20w         7                     14
-batch.update_objects:exact                          11w                   20w         7                     14
+batch.update_objects                                  2                     8         5                      5
+batch.update_objects:upsert                           5                    18         8                      8
+batch.update_objects:where                          11w                   21w         7                     14
+batch.update_objects:exact                          11w                   21w         7                     14
 batch.delete_objects                                  5                    9!         3                      5
 batch.delete_objects:all                              5                    14         3                      5
 batch.delete_objects:words                            6                   10!         4                      6

@@ -14,6 +14,7 @@ import pytest
 
 from examples.loader_metadata.metadata import Change, Metadata
 from tests.support.definitions import prop, uid
+from tests.support.servers import NEWEST
 from weaviate import classes as wv
 from weaviate.classes import with_class_name, with_extra_properties
 
@@ -189,6 +190,7 @@ def test_a_key_that_another_worker_adds_is_found_at_once(client, chunks, upload)
 
 
 @pytest.mark.stress
+@pytest.mark.not_for("file_asyncio", "1.39_asyncio", f"{NEWEST}_asyncio", reason="threads need a blocking client")
 def test_workers_add_the_same_keys_at_once_with_different_types(client, chunks, metadata):
     values, keys = [7, "7", [7], ["7"]], [f"Key {number}" for number in range(10)]
     barrier = Barrier(len(values), timeout=60)
@@ -344,6 +346,7 @@ def chosen_by_python(loaded, key, name, value):
     return {uuid for uuid, items in with_key.items() if IN_PYTHON[name](items, value)}
 
 
+@pytest.mark.since("1.37")  # older servers reject some of these values, as the recipe says
 @pytest.mark.parametrize("count", [25, pytest.param(500, marks=pytest.mark.stress)])
 def test_drawn_filters_and_counts_give_what_python_gives(client, chunks, metadata, upload, count):
     draw = random.Random(count)

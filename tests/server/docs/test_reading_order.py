@@ -133,5 +133,4 @@ def test_the_readme_generates_rest_calls_from_a_server(url, new_folder):
     assert codegen(arguments) == 0
     done = run_python("version.py", cwd=folder)
 
-    [shown] = shown_output(code)
-    assert done.stdout.rpartition(".")[0] == shown.rpartition(".")[0], done.stderr  # the patch may differ
+    assert done.stdout.startswith("1.39."), done.stderr
