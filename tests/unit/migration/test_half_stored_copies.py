@@ -41,6 +41,28 @@ def test_an_outage_after_the_write_does_not_hide_a_half_stored_copy():
     assert (list(error.failed), outages) == ([(None, ONE)], [])
 
 
+@pytest.mark.parametrize("way", ["new alias", "refill"])
+def test_a_half_stored_copy_stays_while_a_delete_of_the_source_may_still_land(way):
+    scene = Scene(way)
+    half_store, held_deletes = half_storing("Article_v2", ONE, turn=2), []
+
+    def script(request, send):
+        if (request.method, request.target) != ("DELETE", "/v1/schema/Article"):
+            return half_store(request, send)
+        if not held_deletes:  # a restart makes the source writable, so the object is changed and copied again
+            scene.client.schema.update_class_shard("Article", "READY")
+            scene.client.data_object.update({"words": "7"}, "Article", ONE)
+        held_deletes.append(request)
+        return answer(504)
+
+    error = failure(scene, script, accept=["writers"])
+    scene.client.schema.delete_class("Article")  # the proxy lets the delete through
+
+    assert "half stored" in error.failed[None, ONE]
+    copies = {item["id"]: item["properties"] for item in scene.client.data_object.iterate("Article_v2")}
+    assert copies == {ONE: {"words": 7}, TWO: {"words": 2}}
+
+
 @pytest.mark.parametrize("tenant", [None, "anna"])
 def test_a_refill_stores_the_other_objects_and_then_reports_the_half_stored_one(tenant, caplog):
     scene = Scene("refill", tenant)
