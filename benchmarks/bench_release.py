@@ -1,6 +1,7 @@
 """Everyday calls on a real server, next to an earlier release: `python -m benchmarks.bench_release [COMMIT]`.
 
 Needs the binary of a server of 1.39, as the tests do. The two releases take turns, as in `bench_server.py`.
+The vectorizer is a stand-in on loopback that answers at once.
 `--only dicts` runs only the works whose names match, and `--rounds` replaces their numbers of rounds.
 """
 
@@ -15,7 +16,9 @@ import sys
 import tempfile
 from contextlib import ExitStack
 from dataclasses import replace
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from typing import TYPE_CHECKING
 from uuid import UUID
 
 from weaviate_codegen.cli import main as codegen
@@ -24,8 +27,13 @@ import weaviate
 from benchmarks.bench_server import HEADER, Work, Worker, measure
 from benchmarks.harness import ROOT, print_table
 from tests.support import servers
+from tests.support.stand_ins import answer, serving
+
+if TYPE_CHECKING:
+    from weaviate.connect import Request, Response
 
 LAST_RELEASE = "ee59107f"
+VECTORIZER = "text2vec-ollama"
 
 PROPERTIES = [{"name": "title", "dataType": ["text"]}, {"name": "number", "dataType": ["int"]}]
 WORKS = (
@@ -34,12 +42,17 @@ WORKS = (
     Work("100 later pages with combined vectors", 15),
     Work("a grouped search", 40, 20),
     Work("a typed page", 40, 20),
+    Work("10 rows since a date", 40, 20),
+    Work("10 rows since a creation time", 40, 20),
     Work("1,000 typed rows", 40, 2),
     Work("import of 20,000 typed objects", 8, imports=20_000, warms_up=False),
     Work("import of 5,000 dicts", 15, imports=5000, warms_up=False),
     Work("import of 5,000 streamed dicts", 15, imports=5000, warms_up=False),
     Work("update of 1,000 dicts", 15),
     Work("update of 1,000 streamed dicts", 15),
+    Work("update of 1,000 dicts, with a tenant and a vectorizer", 8),
+    Work("a single update", 40, 20),
+    Work("two updates that set and remove an embedded text", 40, 5),
 )
 
 PROGRAM = """
@@ -63,6 +76,14 @@ def film_page(page):
     search = client.query.get("Film", ["title"]).with_near_vectors({"plot": [1, 0], "cover": [1, 0]}, combine="sum")
     return search.with_limit(10).with_offset(10 * page).do()["data"]["Get"]["Film"][9]
 
+def events_since(name):
+    where = {"path": [name], "operator": "GreaterThan", "valueDate": "2021-06-01T00:00:00Z"}
+    return client.query.get("Event", ["day"]).with_where(where).with_limit(10).do()["data"]["Get"]["Event"][9]
+
+def set_and_remove_text():
+    for summary in "Ebb and flow", None:
+        client.data_object.update({"summary": summary}, "Memo", changes[0]["id"], tenant="anna")
+
 works = {
     "10 rows": ten_rows,
     "10 rows, 1,000 times from 200 threads": lambda: list(threads.map(ten_rows, range(1000))),
@@ -75,6 +96,8 @@ works = {
         .do()["data"]["Get"]["Article"][4]
     ),
     "a typed page": lambda: client.query.get(Article).with_where(Article.number > 10).with_limit(20).do()[19],
+    "10 rows since a date": lambda: events_since("day"),
+    "10 rows since a creation time": lambda: events_since("_creationTimeUnix"),
     "1,000 typed rows": lambda: [(row.title, row.number) for row in client.query.get(Article).with_limit(1000).do()],
     "import of 20,000 typed objects": lambda: client.batch.import_objects(
         [Imported(title="Tides", number=number) for number in range(20_000)], Imported, progress=False
@@ -83,6 +106,11 @@ works = {
     "import of 5,000 streamed dicts": lambda: client.batch.import_objects(iter(rows), "Imported", progress=False),
     "update of 1,000 dicts": lambda: client.batch.update_objects("Article", changes, progress=False),
     "update of 1,000 streamed dicts": lambda: client.batch.update_objects("Article", iter(changes), progress=False),
+    "update of 1,000 dicts, with a tenant and a vectorizer": lambda: client.batch.update_objects(
+        "Memo", changes, tenant="anna", progress=False
+    ),
+    "a single update": lambda: client.data_object.update({"number": 0}, "Article", changes[0]["id"]),
+    "two updates that set and remove an embedded text": set_and_remove_text,
 }
 for line in sys.stdin:
     runs, name = line.strip().split(" ", 1)
@@ -117,6 +145,41 @@ def store_films(client: weaviate.Client) -> None:
             batch.add_data_object({"title": f"Part {number}"}, "Film", vector={name: [99, number] for name in vectors})
 
 
+def store_events(client: weaviate.Client) -> None:
+    """Store an object for each of 1,000 days."""
+    day = {"name": "day", "dataType": ["date"], "indexRangeFilters": True}
+    client.schema.create_class(
+        {"class": "Event", "properties": [day], "invertedIndexConfig": {"indexTimestamps": True}}
+    )
+    with client.batch(raise_on_error=True) as batch:
+        for number in range(1000):
+            batch.add_data_object({"day": datetime(2020, 1, 1, tzinfo=UTC) + timedelta(days=number)}, "Event")
+
+
+def store_memos(client: weaviate.Client, provider: str) -> None:
+    """Store a tenant's objects in a class whose vectorizer calls the URL `provider`."""
+    client.schema.create_class(
+        {
+            "class": "Memo",
+            "properties": [*PROPERTIES, {"name": "summary", "dataType": ["text"]}],
+            "multiTenancyConfig": {"enabled": True},
+            "vectorizer": VECTORIZER,
+            "moduleConfig": {VECTORIZER: {"apiEndpoint": provider}},
+            "vectorIndexType": "flat",
+        }
+    )
+    client.schema.add_class_tenants("Memo", ["anna"])
+    with client.batch(raise_on_error=True) as batch:
+        for number in range(1000):
+            batch.add_data_object({"title": "Tides", "number": number}, "Memo", UUID(int=number + 1), tenant="anna")
+
+
+def embed(request: Request) -> Response:
+    """Answer as Ollama does, with 768 floats for each text."""
+    texts = json.loads(request.content or b"")["input"]
+    return answer(200, {"embeddings": [[1 / (len(text) + index) for index in range(768)] for text in texts]})
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description="Measure everyday calls next to an earlier release.")
     parser.add_argument("commit", nargs="?", default=LAST_RELEASE)
@@ -129,7 +192,8 @@ def main() -> None:
 
 def compare(works: list[Work], commit: str) -> None:
     """Measure the works with both releases, and print the table."""
-    with tempfile.TemporaryDirectory() as temporary, servers.temporary("1.39") as server, ExitStack() as running:
+    with tempfile.TemporaryDirectory() as temporary, serving(embed) as provider, ExitStack() as running:
+        server = running.enter_context(servers.temporary("1.39", {"ENABLE_MODULES": VECTORIZER}))
         folder = Path(temporary)
         write_classes(folder)
         client = running.enter_context(weaviate.Client(server.url))
@@ -139,6 +203,8 @@ def compare(works: list[Work], commit: str) -> None:
                 values = {"title": f"Part {number % 20}", "number": number}
                 batch.add_data_object(values, "Article", UUID(int=number + 1), vector=[9, number])
         store_films(client)
+        store_events(client)
+        store_memos(client, provider)
         workers: dict[str, Worker] = {}
         for name, root in ("ours", ROOT), (commit, write_sources(folder, commit)):
             worker = Worker([sys.executable, "-c", PROGRAM, server.url, root, root / "generated", folder])
