@@ -33,6 +33,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.connect.server_apis import ServerApis
     from weaviate.data.object_origin import Sent
+    from weaviate.data.vector_rules import PatchPlan
     from weaviate.types import JsonObject
 
 _LOG = logging.getLogger("weaviate")
@@ -51,7 +52,7 @@ class _Update:
     def send_plain(self) -> Flow[None]:
         return update_object(self.apis, self.body, self.references, self.level, self.sent)
 
-    def send_with_former_lengths(self, stored: JsonObject) -> Flow[None]:
+    def _send_with_former_lengths(self, stored: JsonObject) -> Flow[None]:
         """Send the plain patch, and restore each vector of the object `stored` whose length has changed since.
 
         With a flat index, Weaviate 1.30 stores a vector of the wrong length before it rejects the patch.
@@ -67,8 +68,23 @@ class _Update:
         return when_loaded(name, read)
 
     def send_with_workarounds(self, rules: VectorRules, stored: JsonObject, filler: str) -> Flow[None]:
-        """Patch the object `stored`, which was just read. `filler` stands in for the last text of a vector."""
+        """Patch the object `stored`, which was just read. `filler` stands in for the last text of a vector.
+
+        A class can hold the user's vectors from another model. If its index rejects an embedding that only the
+        workaround has caused, the plain patch is sent instead.
+        """
         plan = rules.plan(self.body, stored, filler)
+        try:
+            yield from self._send_plan(rules, plan, stored)
+        except UnexpectedStatusCodeException as error:
+            caused_embedding = plan.placeholders and not rules.embeds_again(self.body, stored, self.apis.release)
+            if not (caused_embedding and is_wrong_vector_length(str(error))):
+                raise
+            yield from self._send_with_former_lengths(stored)
+            reason = "found that the vectors of the class have another length than those of the vectorizer"
+            log_kept_text(rules.class_name, reason)
+
+    def _send_plan(self, rules: VectorRules, plan: PatchPlan, stored: JsonObject) -> Flow[None]:
         values = self.body["properties"] | plan.placeholders
         body = self._body(values, stored, plan.sent_back)
         if plan.placeholders:
@@ -255,24 +271,21 @@ def _remove_from_vectors(connection: BaseConnection, update: _Update) -> Flow[No
         if rules is None:
             log_kept_text(name, "could not read the class or the object (read_collections, read_data)")
         return
+    release = connection.apis.release
+    plain_embeds_too = rules.embeds_again(body, stored, release)
+    if not plain_embeds_too and rules.risks_wrong_length(body, release):
+        yield from update.send_plain()
+        log_kept_text(name, "can't rely on this index to reject a vector of the wrong length. Upgrade to Weaviate 1.36")
+        return
     log_each_once(vector_notices.embedded_dates(rules, body))
     try:
         # A cancelled call leaves the filler stored, and no job reports that. So it must not be a word.
         yield from update.send_with_workarounds(rules, stored, filler=INVISIBLE_TEXT)
     except UnexpectedStatusCodeException as error:
-        # With a tenant, 1.30 embeds for any patch, and 1.24 does not.
-        always_embeds = "tenant" in body and connection.apis.release >= (1, 30)
-        plain_embeds_too = always_embeds or rules.changes_text(body["properties"], stored)
-        if plain_embeds_too:
+        if plain_embeds_too or not is_failed_embedding(str(error)):
             raise
-        if is_failed_embedding(str(error)):
-            yield from update.send_plain()
-            log_kept_text(name, "got an error from the vectorizer, which may lack its API key")
-        elif is_wrong_vector_length(str(error)):  # the class has the user's own vectors, from another model
-            yield from update.send_with_former_lengths(stored)
-            log_kept_text(name, "found that the vectors of the class have another length than those of the vectorizer")
-        else:
-            raise
+        yield from update.send_plain()
+        log_kept_text(name, "got an error from the vectorizer, which may lack its API key")
 
 
 def _recent_rules(connection: BaseConnection, name: str) -> Flow[VectorRules | None]:

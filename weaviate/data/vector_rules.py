@@ -29,6 +29,7 @@ from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import (
     UNNAMED,
     data_type_of,
+    enabled_compressions,
     module_of,
     module_settings,
     properties_by_name,
@@ -94,10 +95,6 @@ class VectorRules:
         """Return True if writing `values` to the object `stored` changes a source of a computed vector."""
         return bool(self.computed_from(self._changes(values, stored)))
 
-    def changes_text(self, values: JsonObject, stored: JsonObject) -> bool:
-        """Return True if `values` give the object `stored` a new text. A removal does not count."""
-        return self._has_text(self._changes(values, stored))
-
     def _changes(self, values: JsonObject, stored: JsonObject) -> JsonObject:
         """Return the items of `values` that differ from the stored object. Removing an empty text is not a change."""
         wanted = ObjectContent.of(orjson.loads(encode_json({"properties": values}, "changes")))
@@ -155,6 +152,12 @@ class VectorRules:
         removed = {name: None for name, value in values.items() if value is None and self._is_text(name, None)}
         return bool(self.left_to_server(body) & self.computed_from(removed))
 
+    def embeds_again(self, body: JsonObject, stored: JsonObject, release: tuple[int, ...]) -> bool:
+        """Return True if the patch makes a server of this release embed the object `stored` again."""
+        # With a tenant, 1.30 embeds for any patch, and 1.24 does not.
+        always_embeds = "tenant" in body and release >= (1, 30)
+        return always_embeds or self._has_text(self._changes(body["properties"], stored))
+
     def needless_vectors(self, body: JsonObject) -> list[str]:
         """Return the vectors that the server computes again, although the patch has none of their sources."""
         values: JsonObject = body["properties"]
@@ -206,6 +209,23 @@ class VectorRules:
                         return True
                 elif self._is_embedded_anyway(vector, body, changes_text=self._is_text(name, value)):
                     return True
+        return False
+
+    def risks_wrong_length(self, body: JsonObject, release: tuple[int, ...]) -> bool:
+        """Return True if embedding the sources in the patch could give an index a vector of another length.
+
+        After a restart, some indexes of older servers take their length from the next vector. If a class holds the
+        user's vectors from another model, such an index accepts the vectorizer's, and then rejects the user's.
+        https://github.com/weaviate/weaviate/blob/v1.27.0/adapters/repos/db/vector/flat/metadata.go#L78
+        https://github.com/weaviate/weaviate/blob/v1.36.0/adapters/repos/db/vector/hnsw/startup.go#L241
+        """
+        with_bq_or_rq = {name for name, kind, _ in enabled_compressions(self._definition) if kind in {"bq", "rq"}}
+        for name in self.left_to_server(body) & self.computed_from(body["properties"]):
+            index = self.computed[name].get("vectorIndexType")
+            if release < (1, 27) and index in {"flat", "dynamic"}:
+                return True
+            if release < (1, 36) and index != "flat" and name in with_bq_or_rq:
+                return True
         return False
 
     def plan(self, body: JsonObject, stored: JsonObject, filler: str) -> PatchPlan:

@@ -13,6 +13,7 @@ from weaviate.data import kept_vectors
 from weaviate.util import generate_uuid5
 
 A, OWN = generate_uuid5("a"), [1.0, 2.0, 3.0, 4.0]
+SHORTER = [1.0, 2.0, 3.0]
 TYPES = {"title": "text", "note": "text", "tags": "text[]", "views": "int"}
 
 
@@ -61,6 +62,15 @@ class Notes:
         vectors = {f"vectors.{name}": OWN for name in sources} or {"vector": OWN}
         row = {"id": A, "title": "tides", "note": "secret", "tags": ["sea"], "views": 0, **vectors}
         assert self.client.batch.update_objects("Note", [row], tenant=tenant, upsert=True).created == 1
+
+    def create_with_shorter_vector(self, **index):
+        """Store a vector from another model than the vectorizer's."""
+        module = {"text2vec-ollama": {"apiEndpoint": self.provider.url}}
+        self.client.schema.delete_class("Note")
+        self.client.schema.create_class(
+            {"class": "Note", "vectorizer": "text2vec-ollama", "moduleConfig": module, **index}
+        )
+        self.client.data_object.create({"title": "tides", "note": "secret"}, "Note", A, SHORTER)
 
     def update(self, changes):
         """Return the words of each text that was paid for."""
@@ -155,6 +165,43 @@ def test_a_text_is_removed_although_the_provider_refuses_the_object(notes, caplo
 
     assert "note" not in notes.read()["properties"]
     assert "stays in the vector" in caplog.text
+
+
+@pytest.mark.parametrize("index", ["hnsw", "flat"])
+def test_a_bulk_update_removes_a_text_and_keeps_a_vector_of_another_length(notes, index):
+    notes.create_with_shorter_vector(vectorIndexType=index)
+
+    notes.update({"note": None})
+
+    assert (notes.read()["properties"], notes.read()["vector"]) == ({"title": "tides"}, SHORTER)
+
+
+@pytest.mark.parametrize("version", since("1.30", usually=["1.30", NEWEST]))
+def test_a_removal_keeps_a_vector_of_another_length_that_waits_for_its_index(server, version, provider):
+    settings = {"ENABLE_MODULES": "text2vec-ollama", "ASYNC_INDEXING": "true"}
+    with weaviate.Client(server(version, settings).url) as client:
+        notes = Notes(client, provider)
+        notes.create_with_shorter_vector()
+
+        client.data_object.update({"note": None}, "Note", A)
+
+        assert (notes.read()["properties"], notes.read()["vector"]) == ({"title": "tides"}, SHORTER)
+
+
+@pytest.mark.parametrize("version", since("1.30", usually=["1.30", "1.37"]))
+def test_a_removal_after_a_restart_keeps_a_vector_of_another_length(server, version, provider):
+    database = server(version, {"ENABLE_MODULES": "text2vec-ollama"}).database
+    with weaviate.Client(database.url) as client:
+        Notes(client, provider).create_with_shorter_vector(vectorIndexConfig={"bq": {"enabled": True}})
+    database.stop()
+    database.start()
+
+    with weaviate.Client(database.url) as client:
+        client.data_object.update({"note": None}, "Note", A)
+        client.data_object.create({"title": "waves"}, "Note", vector=SHORTER)
+        stored = Notes(client, provider).read()
+
+    assert (stored["properties"], stored["vector"]) == ({"title": "tides"}, SHORTER)
 
 
 @pytest.mark.parametrize("call", ["create_class", "ensure", "apply"])

@@ -247,12 +247,42 @@ def test_a_text_of_a_tenant_is_removed_although_the_vectorizer_of_an_old_server_
     assert memos.values() == {"title": "tides"}
 
 
-def test_a_text_is_removed_although_own_vectors_have_another_length_than_the_vectorizers(caplog):
-    memos = Memos()
-    error = "new node has a vector with length 4. Existing nodes have vectors with length 2"
-    memos.at("PATCH", 1, lambda: answer(500, {"error": [{"message": error}]}))
+@pytest.mark.parametrize(
+    ("version", "index", "compression", "is_plain"),
+    [
+        ("1.26.0", "flat", None, True),
+        ("1.26.0", "hnsw", None, False),
+        ("1.27.0", "flat", "bq", False),
+        ("1.35.0", "hnsw", "bq", True),
+        ("1.35.0", "hnsw", "rq", True),
+        ("1.36.0", "hnsw", "bq", False),
+    ],
+)
+def test_a_removal_embeds_nothing_for_an_index_that_forgets_its_length(version, index, compression, is_plain, caplog):
+    settings = {compression: {"enabled": True}} if compression else {}
+    memos = Memos(UNNAMED | {"vectorIndexType": index, "vectorIndexConfig": settings})
+    memos.at("GET", 1, lambda: answer(200, {"version": version, "modules": {MODULE: {}}}), path="/v1/meta")
+    memos.own = memos.client(retry=None)
 
     memos.update({"note": None})
+
+    assert [each["properties"]["note"] for each in memos.patches()] == ([None] if is_plain else ["", None])
+    assert ("stays in the vector" in caplog.text) is is_plain
+
+
+@pytest.mark.parametrize("update", [Memos.update, Memos.update_in_bulk])
+@pytest.mark.parametrize(
+    "error",
+    [
+        "new node has a vector with length 4. Existing nodes have vectors with length 2",
+        "inconsistent vector lengths: 4 != 2",
+    ],
+)
+def test_a_text_is_removed_although_own_vectors_have_another_length_than_the_vectorizers(update, error, caplog):
+    memos = Memos()
+    memos.at("PATCH", 1, lambda: answer(500, {"error": [{"message": error}]}))
+
+    update(memos, {"note": None})
 
     assert memos.values() == {"title": "tides"}
     assert "vector" not in memos.patches()[-1]
