@@ -52,14 +52,16 @@ class _Update:
     def send_plain(self) -> Flow[None]:
         return update_object(self.apis, self.body, self.references, self.level, self.sent)
 
-    def _send_with_former_lengths(self, stored: JsonObject) -> Flow[None]:
+    def _send_with_former_lengths(self, placeholders: JsonObject, stored: JsonObject) -> Flow[None]:
         """Send the plain patch, and restore each vector of the object `stored` whose length has changed since.
 
-        With a flat index, Weaviate 1.30 stores a vector of the wrong length before it rejects the patch.
+        A vector queue, or a flat index of Weaviate 1.30, rejects the wrong length only after the patch is stored. Then
+        only the placeholders are left to remove. Sending all values again would add their cross-references twice.
         """
         before, after = vectors_of(stored), vectors_of((yield from self._read_again()))
         replaced = {name for name in before.keys() & after.keys() if len(before[name]) != len(after[name])}
-        body = self._body(self.body["properties"], stored, replaced)
+        values: JsonObject = dict.fromkeys(placeholders) if replaced else self.body["properties"]
+        body = self._body(values, stored, replaced)
         yield from update_object(self.apis, body, self.references, self.level, self.sent)
 
     def read(self) -> Flow[JsonObject | None]:
@@ -80,7 +82,7 @@ class _Update:
             caused_embedding = plan.placeholders and not rules.embeds_again(self.body, stored, self.apis.release)
             if not (caused_embedding and is_wrong_vector_length(str(error))):
                 raise
-            yield from self._send_with_former_lengths(stored)
+            yield from self._send_with_former_lengths(plan.placeholders, stored)
             reason = "found that the vectors of the class have another length than those of the vectorizer"
             log_kept_text(rules.class_name, reason)
 
@@ -275,7 +277,11 @@ def _remove_from_vectors(connection: BaseConnection, update: _Update) -> Flow[No
     plain_embeds_too = rules.embeds_again(body, stored, release)
     if not plain_embeds_too and rules.risks_wrong_length(body, release):
         yield from update.send_plain()
-        log_kept_text(name, "can't rely on this index to reject a vector of the wrong length. Upgrade to Weaviate 1.36")
+        log_kept_text(
+            name,
+            "can't rely on this index to reject a vector of the wrong length. Upgrade to Weaviate 1.36 or later. "
+            "If all vectors come from the vectorizer, you can use batch.update_objects instead",
+        )
         return
     log_each_once(vector_notices.embedded_dates(rules, body))
     try:

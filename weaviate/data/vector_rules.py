@@ -153,10 +153,14 @@ class VectorRules:
         return bool(self.left_to_server(body) & self.computed_from(removed))
 
     def embeds_again(self, body: JsonObject, stored: JsonObject, release: tuple[int, ...]) -> bool:
-        """Return True if the patch makes a server of this release embed the object `stored` again."""
-        # With a tenant, 1.30 embeds for any patch, and 1.24 does not.
-        always_embeds = "tenant" in body and release >= (1, 30)
-        return always_embeds or self._has_text(self._changes(body["properties"], stored))
+        """Return True if a server of this release is sure to compute each vector whose sources the patch changes."""
+        changes = self._changes(body["properties"], stored)
+        new_texts = {name: value for name, value in changes.items() if value and self._is_text(name, value)}
+        outdated = self.left_to_server(body) & self.computed_from(changes)
+        embedded = self.computed_from(new_texts)
+        if release < (1, 30):  # 1.24 embeds only for a changed source, even with a tenant
+            return outdated <= embedded
+        return all(self._is_embedded_anyway(each, body, changes_text=bool(embedded)) for each in outdated - embedded)
 
     def needless_vectors(self, body: JsonObject) -> list[str]:
         """Return the vectors that the server computes again, although the patch has none of their sources."""

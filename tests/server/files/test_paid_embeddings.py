@@ -66,9 +66,20 @@ class Notes:
     def create_with_shorter_vector(self, **index):
         """Store a vector from another model than the vectorizer's."""
         module = {"text2vec-ollama": {"apiEndpoint": self.provider.url}}
+        properties = [
+            {"name": "title", "dataType": ["text"]},
+            {"name": "status", "dataType": ["text"], "moduleConfig": {"text2vec-ollama": {"skip": True}}},
+            {"name": "cites", "dataType": ["Note"]},
+        ]
         self.client.schema.delete_class("Note")
         self.client.schema.create_class(
-            {"class": "Note", "vectorizer": "text2vec-ollama", "moduleConfig": module, **index}
+            {
+                "class": "Note",
+                "vectorizer": "text2vec-ollama",
+                "moduleConfig": module,
+                "properties": properties,
+                **index,
+            }
         )
         self.client.data_object.create({"title": "tides", "note": "secret"}, "Note", A, SHORTER)
 
@@ -174,6 +185,18 @@ def test_a_bulk_update_removes_a_text_and_keeps_a_vector_of_another_length(notes
     notes.update({"note": None})
 
     assert (notes.read()["properties"], notes.read()["vector"]) == ({"title": "tides"}, SHORTER)
+
+
+@pytest.mark.parametrize("index", ["hnsw", "flat"])
+def test_a_removal_beside_a_vector_of_another_length_writes_its_other_values_once(notes, index):
+    notes.create_with_shorter_vector(vectorIndexType=index)
+    cites = [{"beacon": f"weaviate://localhost/Note/{A}"}]
+
+    notes.client.data_object.update({"note": None, "status": "sold", "cites": cites}, "Note", A)
+
+    stored = notes.read()
+    assert len(stored["properties"].pop("cites")) == 1
+    assert (stored["properties"], stored["vector"]) == ({"title": "tides", "status": "sold"}, SHORTER)
 
 
 @pytest.mark.parametrize("version", since("1.30", usually=["1.30", NEWEST]))

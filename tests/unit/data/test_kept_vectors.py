@@ -303,8 +303,9 @@ def test_an_own_vector_is_restored_if_the_server_has_stored_one_of_the_wrong_len
 
 
 @pytest.mark.parametrize(("tenant", "values"), [("anna", {}), (None, {"title": "waves"})])
-def test_a_failed_embedding_that_the_plain_patch_needs_too_is_not_repeated(tenant, values):
-    memos = Memos(tenant=tenant)
+@pytest.mark.parametrize("vectors", [UNNAMED, NAMED])
+def test_a_failed_embedding_that_the_plain_patch_needs_too_is_not_repeated(vectors, tenant, values):
+    memos = Memos(vectors, tenant)
     memos.at("PATCH", 1, lambda: NO_KEY)
 
     with pytest.raises(UnexpectedStatusCodeException, match="no api key"):
