@@ -41,7 +41,7 @@ class BackEnd:
 
     @property
     def name(self) -> str:
-        """The name in the id of a test."""
+        """The name in the id of a test. With it, `not_for` leaves out only the asyncio client of a server."""
         return f"{self.server}_asyncio" if self.is_asyncio else self.server
 
     @property
@@ -112,7 +112,7 @@ def _admits(test: pytest.Function, row: BackEnd) -> bool:
     versions = versions_for(test)
     if row.version not in versions:
         return False
-    if any(row.server in mark.args for mark in test.iter_markers("not_for")):
+    if any(row.server in mark.args or row.name in mark.args for mark in test.iter_markers("not_for")):
         return False
     # Only the fixture `connect`, which `client` uses, can hand out another client or a key.
     if (row.is_asyncio or row.env == CLOUD_SETTINGS) and "connect" not in test.fixturenames:

@@ -350,7 +350,7 @@ def test_a_geo_filter_with_many_matches(weaviate_url):
 
 
 @pytest.mark.since("1.33")
-@pytest.mark.not_for("memory", "http", WITHOUT_GRAPHQL, f"{NEWEST}_asyncio", reason="it takes a second")
+@pytest.mark.not_for("memory", "http", WITHOUT_GRAPHQL, reason="it takes a second")
 def test_a_delete_outside_an_area_that_no_shard_cuts_off(client, make_class):
     name = make_class(prop("place", "geoCoordinates"), shardingConfig={"desiredCount": 3})
     inside = [{"place": PLACE | {"latitude": 52 + n / 10**7}} for n in range(900)]
