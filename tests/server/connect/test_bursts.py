@@ -42,6 +42,15 @@ def count_hits(answer):
     return len(answer["data"]["Get"]["Tide"])
 
 
+def until_a_search_is_refused(caplog):
+    """Yield for each burst. A server that gets the CPU before the client can keep up with a whole burst."""
+    for _ in range(20):
+        yield
+        if "retry in" in caplog.text:
+            return
+    pytest.fail("the server has refused no search")
+
+
 def test_gathered_searches_succeed_beside_an_import_and_an_export(url, config, caplog):
     async def export(client):
         return sum([len(batch) async for batch in client.data_object.export("Tide", where=ALL)])
@@ -51,19 +60,22 @@ def test_gathered_searches_succeed_beside_an_import_and_an_export(url, config, c
             searches = asyncio.gather(*(search(client) for _ in range(SEARCHES)))
             return await asyncio.gather(searches, client.batch.import_objects(ROWS, "Wave"), export(client))
 
-    answers, imported, exported = asyncio.run(main())
+    for _ in until_a_search_is_refused(caplog):
+        answers, imported, exported = asyncio.run(main())
 
-    assert [count_hits(answer) for answer in answers] == [COUNT] * SEARCHES
-    assert (imported.stored, exported) == (COUNT, COUNT)
-    assert "retry in" in caplog.text, "the server has refused no search"
+        assert [count_hits(answer) for answer in answers] == [COUNT] * SEARCHES
+        assert (imported.stored, exported) == (COUNT, COUNT)
 
 
 def test_searches_of_threads_succeed_beside_an_import_and_an_export(url, config, caplog):
-    with weaviate.Client(url, additional_config=config) as client, ThreadPoolExecutor(THREADS) as threads:
-        imported = threads.submit(client.batch.import_objects, ROWS, "Wave")
-        exported = threads.submit(lambda: sum(map(len, client.data_object.export("Tide", where=ALL))))
-        hits = [count_hits(answer) for answer in threads.map(search, [client] * SEARCHES)]
+    def export(client):
+        return sum(map(len, client.data_object.export("Tide", where=ALL)))
 
-    assert hits == [COUNT] * SEARCHES
-    assert (imported.result().stored, exported.result()) == (COUNT, COUNT)
-    assert "retry in" in caplog.text, "the server has refused no search"
+    for _ in until_a_search_is_refused(caplog):
+        with weaviate.Client(url, additional_config=config) as client, ThreadPoolExecutor(THREADS) as threads:
+            imported = threads.submit(client.batch.import_objects, ROWS, "Wave")
+            exported = threads.submit(export, client)
+            hits = [count_hits(answer) for answer in threads.map(search, [client] * SEARCHES)]
+
+        assert hits == [COUNT] * SEARCHES
+        assert (imported.result().stored, exported.result()) == (COUNT, COUNT)
