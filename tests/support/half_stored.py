@@ -8,7 +8,7 @@ from tests.support.stand_ins import answer
 ERROR = "update inverted indices: put inverted indices props: add indexed null state: no bucket for prop 'k' null found"
 
 
-def half_storing(class_name, uuid, turn=1):
+def half_storing(class_name, uuid, turn=1, error=ERROR):
     """Return a script for `ScriptedLocalMode`. That write of the object is stored, and gets the error all the same."""
     writes = []
 
@@ -24,9 +24,9 @@ def half_storing(class_name, uuid, turn=1):
             if (result["class"], result["id"]) == (class_name, uuid) and not result.get("result", {}).get("errors"):
                 writes.append(result)
                 if len(writes) == turn and path == "/v1/objects":
-                    return answer(500, {"error": [{"message": ERROR}]})
+                    return answer(500, {"error": [{"message": error}]})
                 if len(writes) == turn:
-                    result["result"] = {"status": "FAILED", "errors": {"error": [{"message": ERROR}]}}
+                    result["result"] = {"status": "FAILED", "errors": {"error": [{"message": error}]}}
         return replace(response, content=json.dumps(results).encode())
 
     return script

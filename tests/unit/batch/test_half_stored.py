@@ -62,6 +62,21 @@ def test_a_half_stored_object_is_reported_and_never_sent_again(run, error, retri
     assert "half stored" in item.reason
 
 
+@pytest.mark.parametrize("form", ["{}", 'conflict "{}"', 'conflict "{}": <nil>'])  # replicas, of 1.39 and of 1.33
+def test_an_object_whose_vector_the_index_has_rejected_is_never_sent_again(run, form):
+    server = AddsProperty(form.format("insert to multi vector index: addMultiBatch called on non-multivector index"))
+
+    (item,) = run(server, WeaviateErrorRetryConf(3)).failed_objects
+
+    assert (item.uuid, item.stored, server.sent) == (IDS[0], None, [IDS])
+
+
+def test_a_passing_error_of_the_vector_index_says_that_a_second_write_repairs_nothing(run):
+    server = AddsProperty("insert to multi vector index: failed to put v_mv_mappings: store is read-only")
+
+    assert "does not repair it" in run(server).failed_objects[0].reason
+
+
 def test_the_other_objects_of_the_request_need_no_lookup(run):
     server = AddsProperty(OF_NEW)
 

@@ -29,6 +29,16 @@ def test_a_half_stored_copy_is_removed_so_that_the_next_run_writes_it_anew(tenan
     assert scene.objects() == CONVERTED
 
 
+def test_a_copy_whose_vector_the_index_has_rejected_is_removed_too():
+    scene = Scene("new alias")
+    reason = "insert to vector index: insert doc id 1 to vector index: Distance not supported yet {}"
+
+    error = failure(scene, half_storing("Article_v2", ONE, error=reason))
+
+    assert error.failed == {(None, ONE): reason}
+    assert [item["id"] for item in scene.client.data_object.iterate("Article_v2")] == [TWO]
+
+
 def test_an_outage_after_the_write_does_not_hide_a_half_stored_copy():
     half_store, outages = half_storing("Article_v2", ONE), [answer(500)]
 
@@ -75,6 +85,16 @@ def test_a_refill_stores_the_other_objects_and_then_reports_the_half_stored_one(
     assert f"half stored: {ONE}" in caplog.text
     assert scene.objects() == CONVERTED
     assert scene.is_tidy()
+
+
+def test_a_refill_says_how_to_repair_an_object_whose_vector_was_not_indexed():
+    scene = Scene("refill")
+    reason = "insert to vector index: insert doc id 1 to vector index: add batch of 1 vectors: not enough memory"
+
+    error = failure(scene, half_storing("Article", ONE, error=reason))
+
+    assert "call data_object.update twice" in error.failed[None, ONE]
+    assert scene.objects() == CONVERTED
 
 
 def test_a_refill_beside_a_writer_reports_a_half_stored_object_too():
