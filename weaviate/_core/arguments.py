@@ -257,6 +257,18 @@ def get_vector(vector: Vector) -> list[Any]:
     return _numbers(values, "vector")
 
 
+def has_rows(vector: Any) -> bool | None:
+    """Return True if `get_vector` gives a multi-vector, False for a single vector, and None for an empty one.
+
+    >>> has_rows([1.0, 2.0]), has_rows([[1.0, 2.0]]), has_rows([])
+    (False, True, None)
+    """
+    if getattr(getattr(vector, "dtype", None), "kind", None) in {"f", "i", "u"}:  # the shape saves a conversion
+        return sum(length > 1 for length in vector.shape) > 1 if all(vector.shape) else None
+    values = cast("list[Any]", vector) if isinstance(vector, (list, tuple)) else _squeezed(_as_list(vector))
+    return _has_rows(values) if values else None
+
+
 def _has_rows(values: list[Any]) -> bool:
     return bool(values and (isinstance(values[0], (list, tuple)) or getattr(values[0], "shape", None)))
 

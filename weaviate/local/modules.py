@@ -5,6 +5,7 @@ from __future__ import annotations
 from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.definitions import MULTI_VECTORIZERS
 from weaviate._core.tokenization import TOKENIZERS
 from weaviate.local.exchange import Refusal
 
@@ -30,7 +31,6 @@ PROVIDERS = {
     "text2vec": "aws bigram cohere contextionary databricks digitalocean google gpt4all huggingface jinaai local"
     " mistral model2vec morph nvidia octoai ollama openai palm transformers voyageai weaviate",
 }
-MULTI_VECTORIZERS = ("text2multivec-", "text2colbert-", "multi2multivec-")
 TEXT_VECTORIZERS = ("text2vec-", "multi2vec-", *MULTI_VECTORIZERS)
 """The name prefixes of the modules that vectorize text."""
 MODULE = "text2vec-local"

@@ -6,12 +6,12 @@ import re
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import DEFAULT_VECTOR
-from weaviate._core.definitions import omit, replication_factor
+from weaviate._core.definitions import MULTI_VECTORIZERS, omit, replication_factor
 from weaviate._core.unusable_settings import ASYNC_RANGES
 from weaviate.local.exchange import Refusal, invalid
 from weaviate.local.expiry import ttl_settings
 from weaviate.local.json_values import check_unchanged, excerpt, mapping, objects, optional_object
-from weaviate.local.modules import MODULE, MULTI_VECTORIZERS, check_module
+from weaviate.local.modules import MODULE, check_module
 from weaviate.local.schema.properties import (
     CLASS,
     PROPERTY,
