@@ -11,7 +11,7 @@ from uuid import NAMESPACE_DNS, UUID
 from weaviate._core.arguments import get_valid_uuid
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
+    from collections.abc import Collection, Iterable, Iterator, Sequence
 
 
 _VARIANTS = dict(zip("0123456789abcdef", "89ab" * 4, strict=True))
@@ -22,6 +22,8 @@ _NAMESPACE = NAMESPACE_DNS.bytes
 _AS_ZEROS = bytes.maketrans(b"123456789abcdef", b"0" * 15)
 _ZERO_UUID = b"00000000-0000-0000-0000-000000000000"
 _AT_ONCE = 256
+_UUID_BYTES = 16
+_PART_BYTES = 2**12
 
 
 CONTENT = "content"
@@ -100,6 +102,42 @@ def uuid_spellings(uuids: Iterable[str]) -> list[str]:
     """
     cases = [spelling for uuid in uuids for spelling in (uuid, uuid.upper())]
     return [*dict.fromkeys([*cases, *(each.replace("-", "") for each in cases)])]
+
+
+class PackedUuids:
+    """A growing list of uuids, in which each takes 16 bytes.
+
+    >>> uuids = PackedUuids()
+    >>> uuids.extend(["6F1C3E8A-3C1D-4D7E-9F6A-2B8A8D5E4C11"])
+    >>> len(uuids), list(uuids)
+    (1, ['6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11'])
+    """
+
+    def __init__(self) -> None:
+        self._parts: list[bytes] = []
+        self._count = 0
+
+    def extend(self, uuids: Collection[str]) -> None:
+        """Add uuids. Raises `ValueError` if one is invalid, and then adds none."""
+        packed = bytes.fromhex("".join(uuids).replace("-", ""))
+        if len(packed) != _UUID_BYTES * len(uuids):
+            raise ValueError("a uuid must have 32 hexadecimal digits")
+        if self._parts and len(self._parts[-1]) < _PART_BYTES:
+            self._parts[-1] += packed
+        else:
+            self._parts.append(packed)
+        self._count += len(uuids)
+
+    def __len__(self) -> int:
+        return self._count
+
+    def __contains__(self, uuid: object) -> bool:
+        return any(each == uuid for each in self)
+
+    def __iter__(self) -> Iterator[str]:
+        for part in self._parts:
+            for digits in part.hex(" ", _UUID_BYTES).split():
+                yield f"{digits[:8]}-{digits[8:12]}-{digits[12:16]}-{digits[16:20]}-{digits[20:]}"
 
 
 def uuid_text(number: int) -> str:

@@ -1,0 +1,235 @@
+"""The searches that show which objects a vector index lacks. `index_gaps` decides when to make them.
+
+* A *filtered search* asks for a page of uuids, and returns those that the index has. It is exact and cheap, but hfresh
+  and multi-vector indexes answer it from the stored objects, and an hnsw index also returns nodes that have no links.
+* A *probe* is an unfiltered search for one object by its own vector.
+
+An hnsw index links a new node layer by layer, from the top. If a cut stops that after an upper layer, every search
+that comes near the node ends there, and so does every insert. Such a node and those that join it are an *island*. A
+probe that ends on an island misses healthy objects, and writing those again would only move them onto the island.
+https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/hnsw/neighbor_connections.go#L87-L96
+"""
+
+from __future__ import annotations
+
+import math
+from functools import partial
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from weaviate._core.definitions import UNNAMED, is_multi_vector, section
+from weaviate._core.objects import vectors_of
+from weaviate._query.stages import QueryApi
+from weaviate._server.error_texts import lower_limit
+from weaviate.connect.flow import concurrently
+from weaviate.exceptions import WeaviateGraphQLError
+from weaviate.gql.get import GetQuery
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Sequence
+
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+AT_ONCE = 4
+"""The number of concurrent requests."""
+
+_PAGE_SIZE = 1000
+"""The number of uuids in a filter, and the limit of a wide probe."""
+
+_NARROW = 10
+"""The limit of the first probe for an object. It settles the case of a healthy one."""
+
+_ISLAND = 100
+"""The same after a cut. An island with fewer objects can't fill the results."""
+
+_ORIGINS = 3
+"""The number of wide probes that look for the main part of a graph."""
+
+
+class ClassSearches:
+    """Runs the queries of a check in one class or tenant. `run` gets a function for each query, and may retry it."""
+
+    def __init__(
+        self,
+        connection: BaseConnection,
+        name: str,
+        tenant: str | None,
+        run: Callable[[Callable[[], Flow[Any]]], Flow[Any]],
+    ) -> None:
+        self._queries = QueryApi(connection)
+        self._name = name
+        self._tenant = tenant
+        self._run = run
+        self.most = _PAGE_SIZE
+        """The highest limit. It shrinks if the server's QUERY_MAXIMUM_RESULTS is lower."""
+
+    def query(self, *fields: str) -> GetQuery[Any]:
+        """Return a query for the uuid and these other `_additional` fields."""
+        return GetQuery[Any](self._name, None, None).with_additional(["id", *fields])
+
+    def among(self, query: GetQuery[Any], uuids: Sequence[str]) -> Flow[dict[str, JsonObject]]:
+        """Return by uuid the `_additional` fields of those objects that a query finds."""
+        while uuids:
+            size = min(self.most, len(uuids))
+            pages = [uuids[start : start + size] for start in range(0, len(uuids), size)]
+            try:
+                results = yield from concurrently([self._rows(query, len(page), page) for page in pages], AT_ONCE)
+            except WeaviateGraphQLError as error:
+                self._lower_limit(size, error)
+            else:
+                return {uuid: fields for rows in results for uuid, fields in rows.items()}
+        return {}
+
+    def first(self, query: GetQuery[Any], limit: int) -> Flow[dict[str, JsonObject]]:
+        """Return by uuid the `_additional` fields of the first results, at most `limit` and at most `most`."""
+        while True:
+            size = min(self.most, limit)
+            try:
+                return (yield from self._rows(query, size, None))
+            except WeaviateGraphQLError as error:
+                self._lower_limit(size, error)
+
+    def update_times(self, uuids: Sequence[str]) -> Flow[dict[str, object]]:
+        """Return the update time of each object that exists. All objects of one batch request have the same."""
+        rows = yield from self.among(self.query("lastUpdateTimeUnix"), uuids)
+        return {uuid: fields["lastUpdateTimeUnix"] for uuid, fields in rows.items()}
+
+    def _rows(self, query: GetQuery[Any], limit: int, uuids: Sequence[str] | None) -> Flow[dict[str, JsonObject]]:
+        rows = yield from self._run(partial(self._queries.rows, query.copy().with_limit(limit), self._tenant, uuids))
+        return {row["_additional"]["id"].lower(): row["_additional"] for row in rows}
+
+    def _lower_limit(self, refused: int, error: WeaviateGraphQLError) -> None:
+        lower = lower_limit(refused, error)
+        if lower is None:
+            raise error
+        self.most = lower
+
+
+class Probe(NamedTuple):
+    """The result of a search for one object by its own vector.
+
+    * `is_missed`: the search has left the object out, although it should be among the results.
+    * `island`: the uuids of the island on which the search has ended. It proves nothing about the object then.
+    """
+
+    is_missed: bool = False
+    island: Collection[str] = ()
+
+
+class VectorIndex:
+    """Searches the index of the vector `name`, whose definition is `settings`."""
+
+    def __init__(self, searches: ClassSearches, name: str, settings: JsonObject) -> None:
+        self._searches = searches
+        self._name = name
+        self._target = {} if name == UNNAMED else {"targetVectors": [name]}
+        self._sample: Any = None  # any stored value of the vector, to search with
+        self._is_sampled = False
+        self._mainland: Collection[str] = ()  # the results of a wide probe that has not ended on an island
+        config = section(settings, "vectorIndexConfig")
+        kind = settings.get("vectorIndexType")
+        has_muvera = section(section(config, "multivector"), "muvera").get("enabled")
+        reads_objects = kind == "hfresh" or (is_multi_vector(settings) and not has_muvera)
+        # Beyond the cutoff, a filtered search walks the graph instead of looking up each uuid.
+        is_walked = (section(config, "hnsw") or config).get("flatSearchCutoff", math.inf) <= _PAGE_SIZE
+        self.filter_shows_gaps = not (reads_objects or is_walked)
+        self.is_graph = not reads_objects and kind != "flat"
+        """True if each object is one node of an hnsw graph."""
+
+    def stored(self, uuids: Sequence[str]) -> Flow[list[str]]:
+        """Return those objects that exist, and have this vector."""
+        field = "vector" if self._name == UNNAMED else f"vectors{{{self._name}}}"
+        rows = yield from self._searches.among(self._searches.query(field), uuids)
+        vectors = {uuid: it for uuid, fields in rows.items() if (it := vectors_of(fields).get(self._name)) is not None}
+        if self._sample is None:
+            self._sample = next(iter(vectors.values()), None)
+        return list(vectors)
+
+    def missing(self, uuids: Sequence[str]) -> Flow[list[str]]:
+        """Return those objects that have this vector, and that the index lacks. It may take a probe for each."""
+        if self.filter_shows_gaps:
+            return (yield from self._filtered_out(uuids))
+        probes = yield from self._probe_all((yield from self.stored(uuids)), _NARROW)
+        return [uuid for uuid, probe in probes.items() if probe.is_missed]
+
+    def probe_after_cut(self, uuids: Sequence[str]) -> Flow[dict[str, Probe]]:
+        """Probe those objects that have this vector, with enough results to tell an island."""
+        return (yield from self._probe_all((yield from self.stored(uuids)), _ISLAND))
+
+    def find_mainland(self, origins: Sequence[str]) -> Flow[None]:
+        """Search widely from some objects that have this vector. Probes need the largest result to tell an island."""
+        for uuid in origins[:_ORIGINS]:
+            self._mainland = max(self._mainland, (yield from self._near(uuid, _PAGE_SIZE)) or (), key=len)
+
+    def _filtered_out(self, uuids: Sequence[str]) -> Flow[list[str]]:
+        if not self._is_sampled:
+            yield from self.stored(uuids[:1])
+            self._is_sampled = True
+        if self._sample is None:
+            uuids = yield from self.stored(uuids)
+        if not uuids:
+            return []
+        query = self._searches.query().with_near_vector({"vector": self._sample, **self._target})
+        found = yield from self._searches.among(query, uuids)
+        return (yield from self.stored([uuid for uuid in uuids if uuid not in found]))
+
+    def _probe_all(self, uuids: Sequence[str], limit: int) -> Flow[dict[str, Probe]]:
+        if not uuids:
+            return {}
+        if self.is_graph and not self._mainland:
+            yield from self.find_mainland(uuids)
+        probes = yield from concurrently([self._probe(uuid, limit) for uuid in uuids], AT_ONCE)
+        return dict(zip(uuids, probes, strict=True))
+
+    def _probe(self, uuid: str, limit: int) -> Flow[Probe]:
+        """Search for an object. Only a wide search counts against it, because a narrow one also misses healthy ones."""
+        near = yield from self._near(uuid, limit)
+        if near is None or (uuid in near and not self._may_be_island(near, limit)):
+            return Probe()
+        near = yield from self._near(uuid, _PAGE_SIZE)
+        if near is None:
+            return Probe()
+        if self._may_be_island(near, _PAGE_SIZE):
+            # Dead vectors shorten a result too, and equal vectors link only to each other. No write repairs those.
+            is_short = len(near) <= self._searches.most // 2
+            are_distinct = 2 * len(set(near.values())) > len(near)
+            return Probe(island=list(near)) if is_short and are_distinct else Probe()
+        return Probe(is_missed=uuid not in near and (yield from self._belongs_among(uuid, near.values())))
+
+    def _may_be_island(self, near: Collection[str], limit: int) -> bool:
+        is_short = len(near) < min(limit, self._searches.most) and len(near) < len(self._mainland)
+        return is_short and not any(uuid in self._mainland for uuid in near)
+
+    def _belongs_among(self, uuid: str, distances: Collection[float]) -> Flow[bool]:
+        """Return True if an object is nearer to itself than the last result is, and no result has an equal vector.
+
+        With the distance `dot`, other objects can be nearer to an object than it is itself.
+        """
+        own = yield from self._own_distance(uuid)
+        if any(math.isclose(distance, own or 0.0, abs_tol=1e-5) for distance in distances):
+            return False
+        return own is None or len(distances) < _NARROW or own < max(distances)
+
+    def _own_distance(self, uuid: str) -> Flow[float | None]:
+        """Return the distance of an object from itself, or None if the index has none."""
+        try:
+            rows = yield from self._searches.among(self._query_near(uuid), [uuid])
+        except WeaviateGraphQLError as error:
+            if "+Inf" not in str(error):  # GraphQL can't write the distance of a multi-vector that the index lacks
+                raise
+            return None
+        return section(rows, uuid).get("distance")
+
+    def _near(self, uuid: str, limit: int) -> Flow[dict[str, float] | None]:
+        """Return the distances of the objects that a search by an object's vector finds. None if it was deleted."""
+        try:
+            rows = yield from self._searches.first(self._query_near(uuid), limit)
+        except WeaviateGraphQLError:
+            if (yield from self.stored([uuid])):
+                raise
+            return None
+        return {found: fields["distance"] or 0.0 for found, fields in rows.items()}
+
+    def _query_near(self, uuid: str) -> GetQuery[Any]:
+        return self._searches.query("distance").with_near_object({"id": uuid, **self._target})
