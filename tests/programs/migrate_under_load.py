@@ -34,9 +34,9 @@ from typing import NamedTuple
 
 import weaviate
 from tests.programs.three_nodes import server_or_cluster
-from tests.server.migration.indexed_objects import missed_by_search
 from tests.server.text_model import MODULE, serving_model, vector_of
 from tests.support import servers, stand_ins
+from tests.support.indexes import missed_by_search
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.server import Server
 from weaviate.migration.checkpoints import CHECKPOINT_UUID

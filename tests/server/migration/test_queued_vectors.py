@@ -6,7 +6,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.server.migration.indexed_objects import missed_by_search
+from tests.support.indexes import missed_by_search
 from tests.support.migrations import BEFORE_SWITCH, OLD, WANTED
 from tests.support.servers import since
 from weaviate.util import generate_uuid5
