@@ -1,0 +1,106 @@
+"""Cancel imports at a drawn moment, run them again, and count the objects that a vector search misses.
+
+    python -m tests.programs.cut_imports 1.39 100 [--first SEED] [--cores 16] [--shards 3]
+
+Each class is searched after a second run without repairs, after `schema.repair_index`, and after the index's cleanup.
+A server cuts off as many inserts as it has workers, so --cores lets it behave like a larger machine. The exit status is
+1 if a repair has made a loss larger.
+"""
+
+import argparse
+import asyncio
+import logging
+import sys
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from functools import partial
+from random import Random
+from uuid import UUID
+
+import weaviate
+from tests.support import servers
+from tests.support.definitions import prop, rows
+
+OBJECTS, DIMENSIONS = 1400, 64
+CLEANUP_SECONDS = 30
+
+
+class Trial:
+    def __init__(self, url, shards, seed):
+        self.url, self.name = url, f"Cut{seed}"
+        self.client = weaviate.Client(url)
+        self.random = Random(seed)
+        self.losses = []
+        self.client.schema.create_class(
+            {
+                "class": self.name,
+                "vectorizer": "none",
+                "vectorIndexConfig": {"cleanupIntervalSeconds": CLEANUP_SECONDS},
+                "shardingConfig": {"desiredCount": shards},
+                "properties": [prop("number", "int")],
+            }
+        )
+
+    def vector(self):
+        return [self.random.random() - 0.5 for _ in range(DIMENSIONS)]
+
+    def count_loss(self):
+        """Search for all objects from three places. A search that starts on an island misses nearly all of them."""
+        query = self.client.query.get(self.name, ["number"]).with_limit(2 * OBJECTS)
+        found = max(len(rows(query.copy().with_near_vector(self.vector()))) for _ in range(3))
+        self.losses.append(OBJECTS - found)
+
+    async def cancel_import(self, objects):
+        async with weaviate.AsyncClient(self.url) as client:
+            task = asyncio.create_task(client.batch.import_objects(objects, self.name, vector="vector"))
+            last = objects[self.random.randrange(100, 1000)]["id"]
+            while not await client.data_object.exists(last, class_name=self.name):
+                await asyncio.sleep(0.002)
+            await asyncio.sleep(0.08 * self.random.random())
+            task.cancel()
+            with suppress(asyncio.CancelledError):
+                await task
+        await asyncio.sleep(0.2)
+
+    def run(self):
+        objects = [
+            {"id": str(UUID(int=self.random.getrandbits(128))), "number": number, "vector": self.vector()}
+            for number in range(OBJECTS)
+        ]
+        asyncio.run(self.cancel_import(objects))
+        self.client.with_options(repairs=False).batch.import_objects(objects, self.name, vector="vector")
+        self.count_loss()
+        repaired = self.client.schema.repair_index(self.name)
+        self.count_loss()
+        print(f"{self.name}: {self.losses[0]} lost, {len(repaired)} written, {self.losses[1]} left", flush=True)
+        return self
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("version")
+    parser.add_argument("cuts", type=int)
+    parser.add_argument("--first", type=int, default=0)
+    parser.add_argument("--cores", default="2")
+    parser.add_argument("--shards", type=int, default=1)
+    arguments = parser.parse_args()
+    logging.disable(logging.WARNING)
+    with servers.temporary(arguments.version, {"GOMAXPROCS": arguments.cores}) as server:
+        new_trial = partial(Trial, server.url, arguments.shards)
+        seeds = range(arguments.first, arguments.first + arguments.cuts)
+        with ThreadPoolExecutor(2) as pool:  # one repairs while the other confirms its gaps
+            trials = list(pool.map(lambda seed: new_trial(seed).run(), seeds))
+        time.sleep(2 * CLEANUP_SECONDS)
+        for trial in trials:
+            trial.count_loss()
+    for stage, title in enumerate(["without a repair", "after repair_index", "after the cleanup"]):
+        losses = [trial.losses[stage] for trial in trials]
+        print(
+            f"{title}: {sum(map(bool, losses))} of {len(losses)} lack objects, {sum(losses)} in all, at most {max(losses)}"
+        )
+    return int(any(max(trial.losses[1:]) > trial.losses[0] for trial in trials))
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,205 @@
+"""Writes whose connection closes while the server works on them: on a real server, and imitated over local mode."""
+
+import json
+import re
+import time
+from contextlib import closing, contextmanager
+from dataclasses import replace
+from http.client import HTTPConnection
+from random import Random
+from urllib.parse import urlsplit
+
+import weaviate
+from tests.support.definitions import prop, uid
+from tests.support.stand_ins import DisguisedLocalMode, answer, disguised
+from tests.support.web_servers import QuietHandler, WebServer, running
+from weaviate.connect.transport import connection_error
+
+
+def drawn_vectors(count, dimensions=64, seed=1):
+    draw = Random(seed).random
+    return [[draw() - 0.5 for _ in range(dimensions)] for _ in range(count)]
+
+
+def is_batch(target):
+    return "batch/objects" in target or "BatchObjects" in target
+
+
+# On a real server
+
+
+def long_text(number):
+    """Return a text that takes the server long enough to store that a test can cut its request in time."""
+    return " ".join(f"w{number}x{word}" for word in range(200))
+
+
+def wait_until_stored(client, name, uuid, tenant=None):
+    give_up = time.monotonic() + 120
+    while not client.data_object.exists(uuid, class_name=name, tenant=tenant):
+        assert time.monotonic() < give_up, f"{uuid} is not stored"
+
+
+def cut_batch(url, objects, *, waits_for_all=True):
+    """Send a batch, and close its connection when the server has begun to store it, as a killed program does.
+
+    A single shard goes on to store all objects. In a cluster, the part for another node may be dropped.
+    """
+    name, tenant = objects[0]["class"], objects[0].get("tenant")
+    with weaviate.Client(url) as client:
+        with closing(HTTPConnection(urlsplit(url).netloc)) as link:
+            body = json.dumps({"objects": objects})
+            link.request("POST", "/v1/batch/objects", body, {"content-type": "application/json"})
+            wait_until_stored(client, name, objects[0]["id"], tenant)
+        for item in objects if waits_for_all else ():
+            wait_until_stored(client, name, item["id"], tenant)
+
+
+@contextmanager
+def cutting_proxy(url, wait=None, status=None):
+    """Yield a proxy, whose `requests` lists methods and paths. It cuts the first batch, as soon as `wait` returns.
+
+    Its client then gets `status`, or by default a closed connection. Without `wait`, the proxy cuts nothing.
+    """
+    waits = [wait] if wait else []
+
+    class Handler(QuietHandler):
+        protocol_version = "HTTP/1.1"
+        disable_nagle_algorithm = True
+
+        def relay(self):
+            proxy.requests.append((self.command, self.path))
+            with closing(HTTPConnection(urlsplit(url).netloc)) as link:
+                link.request(self.command, self.path, self.read_body(), dict(self.headers))
+                if not (waits and is_batch(self.path)):
+                    response = link.getresponse()
+                    headers = [each for each in response.getheaders() if each[0].lower() == "content-type"]
+                    self.answer(response.status, response.read(), *headers)
+                    return
+                waits.pop()()
+            if status:
+                self.answer(status, b"")
+            self.close_connection = True
+
+        do_GET = do_HEAD = do_POST = do_PUT = do_PATCH = do_DELETE = relay
+
+    with running(WebServer(Handler)) as proxy:
+        proxy.requests = []
+        yield proxy
+
+
+# Over local mode
+
+NOTES = {"class": "Note", "vectorizer": "none", "properties": [prop("number", "int")]}
+_UUID = r"[0-9a-f-]{36}"
+
+
+def note_rows(count, start=0):
+    vectors = drawn_vectors(start + count, 4)
+    return [{"id": uid(number), "number": number, "vector": vectors[number]} for number in range(start, start + count)]
+
+
+class DamagedIndex(DisguisedLocalMode):
+    """A server with only GraphQL, whose vector searches miss objects as those of a real one do after a cut.
+
+    * `gaps`: no search finds these uuids. `unlinked`: only a search with a filter does.
+    * `island`: the uuids that a search finds if it starts near one of them, or near one of `shore`. The first is the
+      node that has begun the island. While it is there, an object of either kind that gets a new vector joins it.
+    * `queue`: a function that returns the number of queued vectors.
+    * `fault`: a function that may return a response in place of the server's, or raise.
+    """
+
+    only_forwards = True
+
+    def __init__(self, definition=NOTES, **options):
+        super().__init__(**options)
+        self.gaps, self.unlinked, self.shore, self.island = set(), set(), set(), []
+        self.queue = lambda: 0
+        self.fault = lambda _: None
+        self.heals = True
+        self._cuts = []
+        self.near = weaviate.Client(":memory:", transport=self.local)
+        if definition:
+            self.near.schema.create_class(definition)
+
+    def fill(self, rows, name="Note", tenant=None):
+        """Store rows with one request, so that they have the same update time."""
+        time.sleep(0.002)
+        with self.near.batch(batch_size=len(rows), dynamic=False) as batch:
+            for row in rows:
+                batch.add_data_object({"number": row["number"]}, name, row["id"], row["vector"], tenant=tenant)
+
+    def cut_next_batch(self, lost, name="Note"):
+        """Store the next batch for a class, leave the uuids `lost` out of the index, and close the connection."""
+        self._cuts.append((name, lost))
+
+    def patched(self):
+        """Return the uuid of each patch."""
+        return [re.search(_UUID, each.target)[0] for each in self.requests if each.method == "PATCH"]
+
+    def searches(self):
+        return [each for each in self.requests if re.search(b"near(Vector|Object)", each.content or b"")]
+
+    def script(self, request, send):
+        if "grpc-web" in request.target:
+            return disguised(answer(404))
+        return disguised(self.fault(request) or self._respond(request, send))
+
+    def _respond(self, request, send):
+        text = (request.content or b"").decode()
+        if request.target == "/v1/graphql" and re.search("near(Vector|Object)", text):
+            return self._search(request, send, json.loads(text)["query"])
+        response = send(request)
+        if is_batch(request.target) and self._cuts and f'"class":"{self._cuts[0][0]}"' in text:
+            self.gaps.update(self._cuts.pop(0)[1])
+            raise connection_error("the connection was closed", "ConnectionError")
+        if request.method == "PATCH" and '"vector' in text and self.heals:
+            self._index_again(re.search(_UUID, request.target)[0])
+        if "/shards" in request.target and request.method == "GET" and response.status_code == 200:
+            queue = self.queue()
+            return answer(200, [shard | {"vectorQueueSize": queue} for shard in response.json()])
+        return response
+
+    def _index_again(self, uuid):
+        self.gaps.discard(uuid)
+        self.unlinked.discard(uuid)
+        if self.island[:1] == [uuid]:  # no search reaches the others any more
+            self.unlinked.update(self.island[1:])
+            self.island = []
+        elif self.island and uuid in self.shore and uuid not in self.island:
+            self.island.append(uuid)
+
+    def _search(self, request, send, query):
+        limit = int(re.search(r"limit: ?(\d+)", query)[1])
+        unlimited = json.dumps({"query": re.sub(r"limit: ?\d+", "limit: 10000", query)})
+        response = send(replace(request, content=unlimited.encode()))
+        body = response.json()
+        if body.get("errors"):
+            return response
+        ((name, rows),) = body["data"]["Get"].items()
+        origin = re.search(f'nearObject: ?{{ ?id: ?"({_UUID})', query)
+        is_stranded = bool(origin and self.island) and (origin[1] in self.shore or origin[1] in self.island)
+
+        def is_found(uuid):
+            if "where" in query or uuid in self.gaps:
+                return uuid not in self.gaps
+            return uuid not in self.unlinked and (uuid in self.island) == is_stranded
+
+        return answer(
+            200, {"data": {"Get": {name: [row for row in rows if is_found(row["_additional"]["id"])][:limit]}}}
+        )
+
+
+def refusing(method, part, status=403):
+    """Return a fault of `DamagedIndex` for the requests whose target or body has this text."""
+
+    def fault(request):
+        matches = request.method == method and part.encode() in request.target.encode() + (request.content or b"")
+        return answer(status, {"error": [{"message": "refused"}]}) if matches else None
+
+    return fault
+
+
+def skip_waits(monkeypatch):
+    """Let a check confirm its gaps at once."""
+    monkeypatch.setattr("weaviate.data.index_gaps._QUIET_SECONDS", 0.0)
+    monkeypatch.setattr("weaviate.data.index_gaps._POLL_SECONDS", 0.0)
