@@ -14,14 +14,14 @@ from __future__ import annotations
 
 import math
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from weaviate._core.definitions import UNNAMED, is_multi_vector, section
 from weaviate._core.objects import vectors_of
 from weaviate._query.stages import QueryApi
 from weaviate._server.error_texts import lower_limit
 from weaviate.connect.flow import concurrently
-from weaviate.exceptions import WeaviateGraphQLError
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
 from weaviate.gql.get import GetQuery
 
 if TYPE_CHECKING:
@@ -31,7 +31,9 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
-AT_ONCE = 4
+T = TypeVar("T")
+
+_AT_ONCE = 4
 """The number of concurrent requests."""
 
 _PAGE_SIZE = 1000
@@ -74,7 +76,7 @@ class ClassSearches:
             size = min(self.most, len(uuids))
             pages = [uuids[start : start + size] for start in range(0, len(uuids), size)]
             try:
-                results = yield from concurrently([self._rows(query, len(page), page) for page in pages], AT_ONCE)
+                results = yield from concurrently([self._rows(query, len(page), page) for page in pages], _AT_ONCE)
             except WeaviateGraphQLError as error:
                 self._lower_limit(size, error)
             else:
@@ -160,7 +162,8 @@ class VectorIndex:
     def find_mainland(self, origins: Sequence[str]) -> Flow[None]:
         """Search widely from some objects that have this vector. Probes need the largest result to tell an island."""
         for uuid in origins[:_ORIGINS]:
-            self._mainland = max(self._mainland, (yield from self._near(uuid, _PAGE_SIZE)) or (), key=len)
+            near = yield from self._unless_deleted(uuid, self._near(uuid, _PAGE_SIZE))
+            self._mainland = max(self._mainland, near or (), key=len)
 
     def _filtered_out(self, uuids: Sequence[str]) -> Flow[list[str]]:
         if not self._is_sampled:
@@ -179,17 +182,25 @@ class VectorIndex:
             return {}
         if self.is_graph and not self._mainland:
             yield from self.find_mainland(uuids)
-        probes = yield from concurrently([self._probe(uuid, limit) for uuid in uuids], AT_ONCE)
-        return dict(zip(uuids, probes, strict=True))
+        flows = [self._unless_deleted(uuid, self._probe(uuid, limit)) for uuid in uuids]
+        probes = yield from concurrently(flows, _AT_ONCE)
+        return {uuid: probe for uuid, probe in zip(uuids, probes, strict=True) if probe is not None}
+
+    def _unless_deleted(self, uuid: str, search: Flow[T]) -> Flow[T | None]:
+        """Run a search by an object's vector. Return None if it fails because the object or its vector is gone."""
+        try:
+            return (yield from search)
+        except WeaviateGraphQLError:
+            if (yield from self.stored([uuid])):
+                raise
+            return None
 
     def _probe(self, uuid: str, limit: int) -> Flow[Probe]:
         """Search for an object. Only a wide search counts against it, because a narrow one also misses healthy ones."""
         near = yield from self._near(uuid, limit)
-        if near is None or (uuid in near and not self._may_be_island(near, limit)):
+        if uuid in near and not self._may_be_island(near, limit):
             return Probe()
         near = yield from self._near(uuid, _PAGE_SIZE)
-        if near is None:
-            return Probe()
         if self._may_be_island(near, _PAGE_SIZE):
             # Dead vectors shorten a result too, and equal vectors link only to each other. No write repairs those.
             is_short = len(near) <= self._searches.most // 2
@@ -215,20 +226,15 @@ class VectorIndex:
         """Return the distance of an object from itself, or None if the index has none."""
         try:
             rows = yield from self._searches.among(self._query_near(uuid), [uuid])
-        except WeaviateGraphQLError as error:
+        except UnexpectedStatusCodeException as error:
             if "+Inf" not in str(error):  # GraphQL can't write the distance of a multi-vector that the index lacks
                 raise
             return None
         return section(rows, uuid).get("distance")
 
-    def _near(self, uuid: str, limit: int) -> Flow[dict[str, float] | None]:
-        """Return the distances of the objects that a search by an object's vector finds. None if it was deleted."""
-        try:
-            rows = yield from self._searches.first(self._query_near(uuid), limit)
-        except WeaviateGraphQLError:
-            if (yield from self.stored([uuid])):
-                raise
-            return None
+    def _near(self, uuid: str, limit: int) -> Flow[dict[str, float]]:
+        """Return the distances of the objects that a search by an object's vector finds."""
+        rows = yield from self._searches.first(self._query_near(uuid), limit)
         return {found: fields["distance"] or 0.0 for found, fields in rows.items()}
 
     def _query_near(self, uuid: str) -> GetQuery[Any]:

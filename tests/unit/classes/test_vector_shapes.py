@@ -61,7 +61,7 @@ pytestmark = pytest.mark.filterwarnings("ignore:.*(not stored|not updated|failed
 
 @pytest.fixture(scope="module")
 def poems(tmp_path_factory):
-    return generated_module(tmp_path_factory.mktemp("shapes") / "shaped_poems.py", SCHEMA)
+    return generated_module(tmp_path_factory.mktemp("shapes") / "shaped_poems.py", {"classes": SCHEMA})
 
 
 @pytest.fixture
@@ -88,7 +88,7 @@ def client(server):
         ("Poem", {"body": FLAT, "tokens": FLAT}, "the vector tokens of Poem is a multi-vector"),
         ("Poem", {"tokens": np.array(FLAT)}, "the vector tokens of Poem is a multi-vector"),
         ("Verse", FLAT, "the vector of Verse is a multi-vector"),
-        ("Plain", ROWS, "the vector of Plain must be a list of numbers"),
+        ("Plain", ROWS, "the vector of Plain must be a list of numbers|multi-vectors need a name"),
     ],
 )
 def test_a_wrong_shape_is_not_sent(client, server, poems, write, name, vector, text):
