@@ -18,6 +18,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from weaviate._core.definitions import UNNAMED, is_multi_vector, section
 from weaviate._core.objects import vectors_of
+from weaviate._query.conditions import by_uuids, condition
 from weaviate._query.stages import QueryApi
 from weaviate._server.error_texts import lower_limit
 from weaviate.connect.flow import concurrently
@@ -70,13 +71,16 @@ class ClassSearches:
         """Return a query for the uuid and these other `_additional` fields."""
         return GetQuery[Any](self._name, None, None).with_additional(["id", *fields])
 
-    def among(self, query: GetQuery[Any], uuids: Sequence[str]) -> Flow[dict[str, JsonObject]]:
+    def among(
+        self, query: GetQuery[Any], uuids: Sequence[str], filter_for: Callable[[Sequence[str]], JsonObject] = by_uuids
+    ) -> Flow[dict[str, JsonObject]]:
         """Return by uuid the `_additional` fields of those objects that a query finds."""
         while uuids:
             size = min(self.most, len(uuids))
             pages = [uuids[start : start + size] for start in range(0, len(uuids), size)]
+            reads = [self._rows(query, len(page), filter_for(page)) for page in pages]
             try:
-                results = yield from concurrently([self._rows(query, len(page), page) for page in pages], _AT_ONCE)
+                results = yield from concurrently(reads, _AT_ONCE)
             except WeaviateGraphQLError as error:
                 self._lower_limit(size, error)
             else:
@@ -97,8 +101,8 @@ class ClassSearches:
         rows = yield from self.among(self.query("lastUpdateTimeUnix"), uuids)
         return {uuid: fields["lastUpdateTimeUnix"] for uuid, fields in rows.items()}
 
-    def _rows(self, query: GetQuery[Any], limit: int, uuids: Sequence[str] | None) -> Flow[dict[str, JsonObject]]:
-        rows = yield from self._run(partial(self._queries.rows, query.copy().with_limit(limit), self._tenant, uuids))
+    def _rows(self, query: GetQuery[Any], limit: int, where: JsonObject | None) -> Flow[dict[str, JsonObject]]:
+        rows = yield from self._run(partial(self._queries.rows, query.copy().with_limit(limit), self._tenant, where))
         return {row["_additional"]["id"].lower(): row["_additional"] for row in rows}
 
     def _lower_limit(self, refused: int, error: WeaviateGraphQLError) -> None:
@@ -174,8 +178,11 @@ class VectorIndex:
         if not uuids:
             return []
         query = self._searches.query().with_near_vector({"vector": self._sample, **self._target})
-        found = yield from self._searches.among(query, uuids)
-        return (yield from self.stored([uuid for uuid in uuids if uuid not in found]))
+        # Nearly all uuids were written in lower case. Asking for every spelling takes more than twice as long.
+        found = yield from self._searches.among(query, uuids, _by_lower_case)
+        suspects = yield from self.stored([uuid for uuid in uuids if uuid not in found])
+        found = yield from self._searches.among(query, suspects)
+        return [uuid for uuid in suspects if uuid not in found]
 
     def _probe_all(self, uuids: Sequence[str], limit: int) -> Flow[dict[str, Probe]]:
         if not uuids:
@@ -239,3 +246,7 @@ class VectorIndex:
 
     def _query_near(self, uuid: str) -> GetQuery[Any]:
         return self._searches.query("distance").with_near_object({"id": uuid, **self._target})
+
+
+def _by_lower_case(uuids: Sequence[str]) -> JsonObject:
+    return condition("_id", "ContainsAny", valueText=list(uuids))
