@@ -93,7 +93,7 @@ def test_a_refill_says_how_to_repair_an_object_whose_vector_was_not_indexed():
 
     error = failure(scene, half_storing("Article", ONE, error=reason))
 
-    assert "call data_object.update twice" in error.failed[None, ONE]
+    assert "call schema.repair_index" in error.failed[None, ONE]
     assert scene.objects() == CONVERTED
 
 
