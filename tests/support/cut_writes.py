@@ -102,6 +102,7 @@ class DamagedIndex(DisguisedLocalMode):
     """A server with only GraphQL, whose vector searches miss objects as those of a real one do after a cut.
 
     * `gaps`: no search finds these uuids. `unlinked`: only a search with a filter does.
+    * `unlisted`: no query at all finds these uuids, as after a crash of the server.
     * `island`: the uuids that a search finds if it starts near one of them, or near one of `shore`. The first is the
       node that has begun the island. While it is there, an object of either kind that gets a new vector joins it.
     * `queue`: a function that returns the number of queued vectors.
@@ -113,6 +114,7 @@ class DamagedIndex(DisguisedLocalMode):
     def __init__(self, definition=NOTES, **options):
         super().__init__(**options)
         self.gaps, self.unlinked, self.shore, self.island = set(), set(), set(), []
+        self.unlisted = set()
         self.queue = lambda: 0
         self.fault = lambda _: None
         self.heals = True
@@ -146,6 +148,9 @@ class DamagedIndex(DisguisedLocalMode):
 
     def _respond(self, request, send):
         text = (request.content or b"").decode()
+        for uuid in self.unlisted if request.target == "/v1/graphql" else ():
+            text = text.replace(uuid, uid(10**7)).replace(uuid.replace("-", ""), uid(10**7))
+            request = replace(request, content=text.encode())
         if request.target == "/v1/graphql" and re.search("near(Vector|Object)", text):
             return self._search(request, send, json.loads(text)["query"])
         response = send(request)
@@ -162,6 +167,7 @@ class DamagedIndex(DisguisedLocalMode):
     def _index_again(self, uuid):
         self.gaps.discard(uuid)
         self.unlinked.discard(uuid)
+        self.unlisted.discard(uuid)
         if self.island[:1] == [uuid]:  # no search reaches the others any more
             self.unlinked.update(self.island[1:])
             self.island = []

@@ -21,6 +21,7 @@ from weaviate._core.objects import vectors_of
 from weaviate._query.conditions import by_uuids, condition
 from weaviate._query.stages import QueryApi
 from weaviate._server.error_texts import lower_limit
+from weaviate._server.objects import get_object
 from weaviate.connect.flow import concurrently
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
 from weaviate.gql.get import GetQuery
@@ -51,7 +52,11 @@ _ORIGINS = 3
 
 
 class ClassSearches:
-    """Runs the queries of a check in one class or tenant. `run` gets a function for each query, and may retry it."""
+    """Runs the queries of a check in one class or tenant. `run` gets a function for each request, and may retry it.
+
+    With `doubts_filter`, an object that a filter by its uuid does not find is also read by that uuid. A server that
+    crashes can store an object without any of its indexes.
+    """
 
     def __init__(
         self,
@@ -59,7 +64,10 @@ class ClassSearches:
         name: str,
         tenant: str | None,
         run: Callable[[Callable[[], Flow[Any]]], Flow[Any]],
+        *,
+        doubts_filter: bool,
     ) -> None:
+        self._doubts_filter = doubts_filter
         self._queries = QueryApi(connection)
         self._name = name
         self._tenant = tenant
@@ -95,6 +103,16 @@ class ClassSearches:
                 return (yield from self._rows(query, size, None))
             except WeaviateGraphQLError as error:
                 self._lower_limit(size, error)
+
+    def vectors(self, name: str, uuids: Sequence[str]) -> Flow[dict[str, Any]]:
+        """Return by uuid the vector with this name, for those objects that exist and have it."""
+        objects = yield from self.among(self.query("vector" if name == UNNAMED else f"vectors{{{name}}}"), uuids)
+        unseen = [uuid for uuid in uuids if uuid not in objects]
+        if unseen and self._doubts_filter:
+            reads = [partial(get_object, uuid, self._name, include="vector", tenant=self._tenant) for uuid in unseen]
+            found = yield from concurrently([self._run(read) for read in reads], _AT_ONCE)
+            objects |= {uuid: item for uuid, item in zip(unseen, found, strict=True) if item}
+        return {uuid: vectors[name] for uuid, item in objects.items() if name in (vectors := vectors_of(item))}
 
     def update_times(self, uuids: Sequence[str]) -> Flow[dict[str, object]]:
         """Return the update time of each object that exists. All objects of one batch request have the same."""
@@ -145,9 +163,7 @@ class VectorIndex:
 
     def stored(self, uuids: Sequence[str]) -> Flow[list[str]]:
         """Return those objects that exist, and have this vector."""
-        field = "vector" if self._name == UNNAMED else f"vectors{{{self._name}}}"
-        rows = yield from self._searches.among(self._searches.query(field), uuids)
-        vectors = {uuid: it for uuid, fields in rows.items() if (it := vectors_of(fields).get(self._name)) is not None}
+        vectors = yield from self._searches.vectors(self._name, uuids)
         if self._sample is None:
             self._sample = next(iter(vectors.values()), None)
         return list(vectors)

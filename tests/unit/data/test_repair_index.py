@@ -73,6 +73,21 @@ def test_the_first_object_need_not_have_a_vector():
     assert repair(server) == uids(39)
 
 
+def test_an_object_that_a_crash_has_left_out_of_all_indexes_is_repaired():
+    server = damaged()
+    server.unlisted.add(uid(39))
+
+    assert (repair(server), server.unlisted) == (uids(39), set())
+
+
+def test_an_object_that_filters_miss_is_not_revived_if_it_may_have_expired():
+    expiry = {"enabled": True, "deleteOn": "_lastUpdateTimeUnix", "defaultTtl": 3600, "filterExpiredObjects": True}
+    server = damaged(definition=NOTES | {"objectTtlConfig": expiry})
+    server.unlisted.add(uid(39))
+
+    assert (repair(server), server.patched()) == ([], [])
+
+
 def test_asyncio_repairs_a_tenant(monkeypatch):
     skip_waits(monkeypatch)
     server = DamagedIndex(TENANTS)
