@@ -16,6 +16,7 @@ import pytest
 import weaviate
 from tests.server.text_model import MODULE, serving_model, vector_of
 from tests.support.definitions import ONE, THREE, TWO
+from tests.support.indexes import assert_searchable
 from tests.support.migrations import CONVERTED, OLD, UNCHANGED, WANTED, Crash
 from tests.support.servers import NEWEST
 from tests.support.stand_ins import Clock, ScriptedLocalMode, connection_over
@@ -332,6 +333,7 @@ def test_a_class_that_0_12_0_deleted_and_could_not_create_again_comes_back(serve
             (item,) = client.data_object.iterate("Article", include=["vector"])
             assert (item["properties"], class_names(client)) == ({"words": "tides"}, ["Article"])
             assert (item["vector"], item["vectors"]) == ([7], {"meaning": vector_of("tides")})
+            assert_searchable(client, "Article")
 
 
 RQ = {"vectorIndexConfig": {"rq": {"enabled": True}}}

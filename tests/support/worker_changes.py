@@ -3,6 +3,7 @@
 from uuid import UUID
 
 from tests.support.definitions import typed
+from tests.support.indexes import drawn_vector
 from tests.support.servers import wait_until_writable
 
 _VECTOR = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
@@ -38,9 +39,9 @@ def prepare(client, name, kind, count):
         wait_until_writable(client, name)
     with client.batch as batch:
         for number in range(1, count + 1):
-            batch.add_data_object({"words": str(number)}, name, UUID(int=number), {"body": [number, 0.1]})
+            batch.add_data_object({"words": str(number)}, name, UUID(int=number), {"body": drawn_vector(number)})
     convert = int if CHANGES[kind] is _RETYPED else str
-    expected = {number: (convert(number), [number, 0.1]) for number in range(1, count + 1)}
+    expected = {number: (convert(number), drawn_vector(number)) for number in range(1, count + 1)}
     return {"classes": classes}, {"alias": kind != "refill"}, expected
 
 

@@ -6,6 +6,7 @@ import httpx
 import pytest
 
 import weaviate
+from tests.support.indexes import assert_searchable
 from tests.support.local_mode import BACK_ENDS, IN_PROCESS
 from tests.support.servers import VERSIONS
 from weaviate import Shard, Tenant, WeaviateErrorRetryConf
@@ -312,6 +313,7 @@ def test_an_import_can_be_run_again(client, articles):
             )
         assert (result.read, result.stored, len(result.failed)) == (58, 57, 1)
         assert number_of(client, articles) == 57
+    assert_searchable(client, articles)
 
 
 @pytest.mark.since("1.37")
@@ -381,6 +383,7 @@ def test_after_a_read_timeout_only_what_is_missing_is_sent_again(weaviate_url, c
     assert transport.batches[1] == [refused]
     assert [item.uuid for item in batch.failed_objects] == [refused]
     assert number_of(client, articles) == 20
+    assert_searchable(client, articles)
 
 
 VALUES = {
@@ -405,7 +408,7 @@ VALUES = {
 
 
 @pytest.mark.not_for(*IN_PROCESS, reason="needs a network that loses the answer")
-def test_after_a_read_timeout_values_of_all_types_are_recognized(weaviate_url, make_class):
+def test_after_a_read_timeout_values_of_all_types_are_recognized(weaviate_url, client, make_class):
     nested = {"nestedProperties": [{"name": "city", "dataType": ["text"]}, {"name": "rooms", "dataType": ["int[]"]}]}
     names = {data_type: data_type.replace("[]", "s") for data_type in VALUES}
     name = make_class(*({"name": n, "dataType": [t], **(nested if "object" in t else {})} for t, n in names.items()))
@@ -414,10 +417,11 @@ def test_after_a_read_timeout_values_of_all_types_are_recognized(weaviate_url, m
     properties |= {"objects": [{"rooms": [1]}], "geoCoordinates": {"latitude": 1 / 3, "longitude": 2}}
     transport, config = LosesTheFirstAnswer(), weaviate.Config(retry=weaviate.Retry(base=0.001, cap=0.001))
 
-    with weaviate.Client(weaviate_url, transport=transport, additional_config=config) as client, client.batch as batch:
+    with weaviate.Client(weaviate_url, transport=transport, additional_config=config) as other, other.batch as batch:
         batch.add_data_object(properties, name, vector=[1 / 3, 2])
 
     assert (len(transport.batches), batch.snapshot().stored) == (1, 1)
+    assert_searchable(client, name)
 
 
 @pytest.mark.since("1.38")

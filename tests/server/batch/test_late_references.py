@@ -8,6 +8,7 @@ import pytest
 
 import weaviate
 from tests.support.definitions import prop
+from tests.support.indexes import assert_searchable, drawn_vector
 from weaviate._core.arguments import release_numbers
 from weaviate.cli.command_line import main
 
@@ -98,15 +99,18 @@ def change_a_type(client, name):
     client.schema.apply({"classes": [definition]})
 
 
-def test_an_import_and_its_repetition(client, make_pages):
+@pytest.mark.parametrize("vectors", [None, [*map(drawn_vector, PARENTS)]], ids=["without vectors", "with vectors"])
+def test_an_import_and_its_repetition(client, make_pages, vectors):
     name = make_pages()
 
     for _ in range(2):
-        result = client.batch.import_objects(rows(name), name, uuid="id")
+        result = client.batch.import_objects(rows(name), name, uuid="id", vector=vectors)
 
         assert (result.stored, result.failed) == (8, [])
         assert parents(client, name) == PARENTS
         assert_right_answers(client, name)
+    if vectors:
+        assert_searchable(client, name)
 
 
 def test_an_import_and_a_migration_of_objects_of_which_only_one_has_a_vector(client, make_pages):

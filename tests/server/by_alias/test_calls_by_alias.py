@@ -11,6 +11,7 @@ from tests.server.cluster_reads.stale_replicas import embed
 from tests.support import local_mode
 from tests.support.blocking_facade import blocking_client
 from tests.support.cluster import CLASS
+from tests.support.indexes import assert_searchable
 from tests.support.stand_ins import disguised, serving
 from tests.unit.conditions.calls import CALLS, Caller, Note, NoteOfTenant
 from tests.unit.conditions.faults import ONE, TENANT, TWO
@@ -155,3 +156,4 @@ def test_a_reference_is_stored_once_if_a_migration_overtakes_it(admin, transport
 
     memo = admin.data_object.get_by_id(TWO, class_name=f"{MEMO}_v3")
     assert [link["beacon"][-36:] for link in memo["properties"]["next"]] == [ONE]
+    assert_searchable(admin, MEMO)

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 import pytest
 
 from tests.support.definitions import prop, uid
+from tests.support.indexes import assert_searchable, drawn_vector
 from tests.support.local_mode import IN_PROCESS
 from tests.support.servers import WITHOUT_GRAPHQL
 from weaviate import Client, Config, Embed
@@ -348,18 +349,20 @@ def test_a_row_stays_in_the_class_of_its_object(client, chunks, write):
     assert stored(client, chunks).text == "old"
 
 
-def test_a_repeated_import_notes_only_the_keys_that_it_erases(client, chunks, caplog):
+def test_a_repeated_import_notes_only_the_keys_that_it_erases(client, chunks, name, caplog):
     def notes(values):
         caplog.clear()
-        client.batch.import_objects([with_extra_properties(chunks(text="a"), values)], chunks, uuid=chunks.text)
+        row = with_extra_properties(chunks(text="a"), values)
+        client.batch.import_objects([row], chunks, uuid=chunks.text, vector=[drawn_vector("a")])
         return [each.message for each in caplog.records if each.levelname == "WARNING"]
 
     assert notes({"page": 3, "source": "a.pdf"}) == notes({"page": 4, "source": "a.pdf"}) == []
     [note] = notes({"page": 4})
     assert "lose source, because" in note
+    assert_searchable(client, name)
 
 
-def test_an_import_takes_its_usual_arguments(client, chunks):
+def test_an_import_takes_its_usual_arguments(client, chunks, name):
     rows = [with_extra_properties(chunks(text="same"), {"page": page}) for page in (1, 2)]
     embed = Embed(lambda texts: [[1.0, 0.0]] * len(texts), chunks.text)
 
@@ -371,6 +374,7 @@ def test_an_import_takes_its_usual_arguments(client, chunks):
     for option in {"uuid": "page"}, {"null": "NA"}:
         with pytest.raises(FAILURES, match="with_extra_properties"):
             client.batch.import_objects(rows, chunks, **option)
+    assert_searchable(client, name)
 
 
 def test_rows_that_differ_only_in_a_zero_or_false_stay_apart(client, chunks):

@@ -9,6 +9,7 @@ import pytest
 import weaviate
 from tests.server.text_model import MODULE, serving_model
 from tests.support import copied_library
+from tests.support.indexes import assert_searchable
 from tests.support.servers import NEWEST
 from weaviate.cli.command_line import main
 
@@ -45,6 +46,10 @@ def test_a_file_is_equal_after_a_copy_to_a_server_and_back(target: Server, tmp_p
         if target.version != "1.39":  # older servers have fewer settings in the definitions of classes
             new |= {name: old[name] for name in copied_library.CLASSES}
         assert new == old
+    with weaviate.Client(target.url) as client:
+        assert_searchable(client, "CopiedAuthor")
+        assert_searchable(client, "CopiedBook")
+        assert_searchable(client, "CopiedNote", tenant="ada")
 
 
 @pytest.mark.starts_server("1.39")
@@ -92,6 +97,8 @@ def test_classes_with_a_vectorizer_are_copied_to_a_file_and_back(server: ServerF
 
         assert contents(client) == before
         assert client.schema.get("Unnamed")["vectorizer"] == "none"
+        for name in classes:
+            assert_searchable(client, name)
 
 
 def test_a_target_that_allows_one_vector_index(
@@ -113,3 +120,4 @@ def test_a_target_that_allows_one_vector_index(
         assert [copied["vectorIndexType"], copied["vectorConfig"]["two"]["vectorIndexType"]] == ["hfresh", "hfresh"]
         assert copied["vectorIndexConfig"]["distance"] == "l2-squared"
         assert [item["properties"] for item in client.data_object.iterate("Article")] == [{"title": "Tides"}]
+        assert_searchable(client, "Article")

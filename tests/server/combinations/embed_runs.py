@@ -6,6 +6,7 @@ from tests.server.combinations.embed_cases import CLASSES, REJECTED, TEXT_OF, Ca
 from tests.server.combinations.embed_rules import Expected, comparable, has_text, vector_of
 from tests.server.combinations.matrix_data import as_argument, plain
 from tests.server.combinations.workbench import check, messages, workbench
+from tests.support.indexes import assert_searchable
 from weaviate import Embed
 
 
@@ -84,6 +85,10 @@ class Job:
         if not provider.has_failed:
             self._check_complete(result, expected)
 
+    def check_searches(self):
+        if any(vectors for _, vectors in self._read_objects()):
+            assert_searchable(self.bench.admin, self.case.class_name, self.case.tenant)
+
     def _result(self, provider):
         try:
             result = self._call(provider)
@@ -158,6 +163,7 @@ def check_case(bench, case):
     job.run(provider)
     if provider.has_failed:
         job.run(Provider(case))
+        job.check_searches()
 
 
 def failing_cases(address, seeds):

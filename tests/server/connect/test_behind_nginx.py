@@ -11,6 +11,7 @@ import weaviate
 from tests.search import modules
 from tests.server.connect.rag_program import run
 from tests.support.definitions import stored, typed
+from tests.support.indexes import assert_searchable
 from tests.support.servers import NEWEST_CACHED
 from tests.support.web_servers import free_port
 
@@ -63,6 +64,8 @@ def test_a_v3_program_imports_searches_reranks_and_generates(server, providers, 
     assert "vector lengths don't match" in answers[-1]["errors"][0]["message"]
     assert Counter(calls) == expected_calls
     assert ["errors" in answer for answer in answers] == [False] * (len(answers) - 1) + [True]
+    with weaviate.Client(upstream) as client:
+        assert_searchable(client, "Topic")
 
 
 @pytest.mark.parametrize("query_api", ["auto", "graphql"])

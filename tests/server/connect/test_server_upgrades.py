@@ -12,10 +12,16 @@ import weaviate
 from tests.support import servers
 from tests.support.definitions import prop, uid
 from tests.support.expiring_classes import typed
+from tests.support.indexes import assert_searchable, drawn_vector
 from weaviate.exceptions import WeaviateBaseError
 
 STEPS = [("1.39", {}), ("1.39", {"DISABLE_GRAPHQL": "true"}), ("1.37", {})]
-ENTRY = {"class": "Entry", "vectorizer": "none", "properties": [prop("number", "int"), prop("value", "int")]}
+ENTRY = {
+    "class": "Entry",
+    "vectorizer": "none",
+    "vectorIndexType": "flat",
+    "properties": [prop("number", "int"), prop("value", "int")],
+}
 Entry = typed(ENTRY)
 CREATED = 1
 UPDATED = 5_000_000_000
@@ -33,8 +39,9 @@ class Ledger:
         """Create an entry. Update two of three entries, and delete one of three."""
         number = next(self._numbers)
         uuid = uid(number)
+        entry = Entry(uuid=uuid, number=number, value=CREATED)
         writes = [
-            (CREATED, lambda: client.data_object.create(Entry(uuid=uuid, number=number, value=CREATED))),
+            (CREATED, lambda: client.data_object.create(entry, vector=drawn_vector(number))),
             (UPDATED, lambda: client.data_object.update(Entry(uuid=uuid, value=UPDATED))),
             (ABSENT, lambda: client.data_object.delete(uuid, Entry)),
         ]
@@ -57,7 +64,7 @@ class Ledger:
                 yield Entry(uuid=uid(number), number=number, value=CREATED)
 
         client.batch.configure(batch_size=5, dynamic=False)
-        assert not client.batch.import_objects(entries(), Entry).failed
+        assert not client.batch.import_objects(entries(), Entry, vector=lambda each: drawn_vector(each.number)).failed
 
     @contextmanager
     def writing(self, clients):
@@ -116,3 +123,6 @@ def test_no_acknowledged_write_is_lost_and_old_clients_answer_as_new_ones(cached
             assert ledger.lost(stored) == []
             for client in clients:
                 check_answers(client, stored)
+
+        new_client.schema.repair_index(Entry)  # a restart can cut off a single write
+        assert_searchable(new_client, "Entry")

@@ -5,6 +5,7 @@ import pytest
 import weaviate
 from tests.support import servers
 from tests.support.blocking_facade import blocking_client
+from tests.support.indexes import assert_searchable
 from tests.support.relay import AUTHORITY, Relay
 from weaviate.util import generate_uuid5
 
@@ -77,6 +78,8 @@ def test_an_import_halves_an_upload_that_the_server_cuts_off(impatient_url, conn
 
         assert result.stored == count_of(client, name) == 100
         assert relay.bytes_up > 1_000_000
+    with weaviate.Client(impatient_url) as near:
+        assert_searchable(near, name)
 
 
 @pytest.fixture(scope="module")

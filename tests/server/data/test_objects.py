@@ -9,6 +9,7 @@ import numpy
 import pytest
 
 import weaviate
+from tests.support.indexes import assert_searchable
 from tests.support.local_mode import IN_PROCESS
 from weaviate._core.objects import ObjectContent, differences
 from weaviate.connect.encoding import encode_json
@@ -131,6 +132,7 @@ def test_a_create_whose_answer_was_lost_is_success(weaviate_url, client, typed):
 
     assert transport.lost == 1
     assert client.data_object.exists(KEY, typed)
+    assert_searchable(client, typed)
 
 
 def test_a_uuid_is_taken_once(client, article):

@@ -8,6 +8,7 @@ import pytest
 
 from tests.support.definitions import prop
 from tests.support.expiring_classes import typed
+from tests.support.indexes import assert_searchable, drawn_vector
 from tests.support.stand_ins import UUID
 from weaviate.exceptions import TenantNotFoundError, UnexpectedStatusCodeException
 
@@ -105,9 +106,10 @@ def test_callers_that_save_the_same_new_uuid_at_once_all_succeed(connect, produc
     def save(size):
         for uuid in uuids:
             start.wait()
-            clients[size].data_object.replace(product(uuid=uuid, size=size), upsert=True)
+            clients[size].data_object.replace(product(uuid=uuid, size=size), vector=drawn_vector(uuid), upsert=True)
 
     with ThreadPoolExecutor(len(clients)) as threads:
         list(threads.map(save, range(len(clients))))
 
     assert sorted(each.uuid for each in clients[0].data_object.iterate(product)) == sorted(uuids)
+    assert_searchable(clients[0], product.__name__)

@@ -6,6 +6,7 @@ The new release renames `description` to `summary`, changes `hours` from `int` t
 import pytest
 
 from tests.support.definitions import ONE, TWO, stored, typed
+from tests.support.indexes import assert_searchable, drawn_vector
 from tests.support.tools import generated_module
 from weaviate.exceptions import MigrationError, WeaviateGraphQLError
 from weaviate.warnings import WeaviateWarning
@@ -36,10 +37,12 @@ def new(name, tmp_path):
 def _deployed(client, name, old, new):
     """Each release has created one object: the old one before the migration, and the new one after it."""
     client.schema.ensure(old)
-    client.data_object.create(getattr(old, name)(uuid=ONE, description="cook", hours=20))
+    client.data_object.create(getattr(old, name)(uuid=ONE, description="cook", hours=20), vector=drawn_vector(ONE))
     client.schema.apply(new, rename={f"{name}.description": "summary"})
     client.schema.ensure(new)
-    client.data_object.create(getattr(new, name)(uuid=TWO, summary="pilot", hours=37.5, level="lead"))
+    client.data_object.create(
+        getattr(new, name)(uuid=TWO, summary="pilot", hours=37.5, level="lead"), vector=drawn_vector(TWO)
+    )
 
 
 def test_an_old_worker_runs_after_a_deploy_and_a_second_apply_moves_its_values(client, name, old, new):
@@ -65,6 +68,7 @@ def test_an_old_worker_runs_after_a_deploy_and_a_second_apply_moves_its_values(c
         ONE: {"summary": "cook", "hours": 20},
         TWO: {"summary": "captain", "hours": 37.5, "level": "lead"},
     }
+    assert_searchable(client, name)
 
 
 def test_an_old_worker_is_warned_of_a_renamed_property_that_it_requires(client, name, tmp_path):
@@ -91,3 +95,4 @@ def test_the_opposite_rename_goes_back_and_keeps_the_writes_of_both_releases(cli
         TWO: {"description": "pilot", "hours": 38, "level": "lead"},
         third: {"description": "nurse", "hours": 30},
     }
+    assert_searchable(client, name)

@@ -7,6 +7,7 @@ import pytest
 
 import weaviate
 from tests.support.definitions import prop, rows_in, uid
+from tests.support.indexes import assert_searchable
 from tests.support.pages import blocks
 from tests.support.paths import ROOT
 from tests.support.servers import since
@@ -108,3 +109,6 @@ def test_the_recipe_repairs_what_a_second_write_does_not(server, version, tenant
 
         assert [notes.searches_that_find(n) for n in numbers] == [["vector", "keyword", "filter"]] * len(numbers)
         assert [notes.read(n) for n in numbers] == before
+
+        client.schema.repair_index(NAME, tenant=tenant)  # for the other objects that have failed
+        assert_searchable(client, NAME, tenant)

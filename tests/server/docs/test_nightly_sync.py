@@ -12,6 +12,7 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 from tests.docs import projects
+from tests.support.indexes import assert_searchable
 from tests.support.pages import blocks
 from tests.support.stand_ins import URL, answer, serving
 from tests.support.tools import environment, load_module, run_python
@@ -126,6 +127,10 @@ class Project:
     def assert_has(self, rows):
         assert self.stored() == {row: pytest.approx(vector_of(row.text)) if row.text else None for row in rows}
 
+    def assert_searchable(self):
+        with self.client() as client:
+            assert_searchable(client, "Article")
+
 
 def on(*versions):
     servers = (pytest.param(each, marks=pytest.mark.starts_server(each)) for each in versions)
@@ -174,6 +179,7 @@ def test_a_night_embeds_only_new_texts_and_a_quiet_night_does_nothing(project, m
     model.calls_left = 0
     project.night(TUESDAY, writes=0)
     project.assert_has(TUESDAY)
+    project.assert_searchable()
 
 
 @on("1.24", "1.39")
@@ -206,6 +212,7 @@ def test_after_the_model_has_failed_halfway_the_next_night_pays_only_for_the_res
     project.assert_has(TUESDAY + finals)
     assert paid
     assert sorted(paid + rest) == sorted(NEW_TEXTS_OF_TUESDAY + [row.text for row in finals])
+    project.assert_searchable()
 
 
 @on("1.39")
@@ -219,11 +226,13 @@ def test_a_night_can_end_after_any_write(project, wednesday):
         except WeaviateBaseError:
             project.night(wednesday)
             project.assert_has(wednesday)
+            project.assert_searchable()
         else:
             break
 
     assert 4 <= writes < 19, "the night has an import, two updates and a delete"
     project.assert_has(TUESDAY)
+    project.assert_searchable()
 
 
 def test_a_rejected_row_does_not_hold_back_the_others(project):

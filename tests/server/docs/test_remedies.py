@@ -9,6 +9,7 @@ import weaviate
 from tests.server import text_model
 from tests.support import local_mode, servers
 from tests.support.definitions import prop, rows_in, uid
+from tests.support.indexes import assert_searchable, drawn_vector
 from weaviate.cli.command_line import main
 
 pytestmark = pytest.mark.not_for(*local_mode.BACK_ENDS, reason="the bugs are those of real servers")
@@ -131,7 +132,7 @@ def test_a_class_takes_writes_once_its_shards_are_compressed_and_ready(client, m
 @pytest.mark.starts_server("1.39")
 def test_a_backup_with_a_new_id_succeeds_after_a_restart_during_a_backup():
     with servers.temporary("1.39") as server, weaviate.Client(server.url) as client:
-        uuid = client.data_object.create({"title": "Tides"}, "Article")
+        uuid = client.data_object.create({"title": "Tides"}, "Article", vector=drawn_vector(1))
         client.backup.create("first", "filesystem")
         server.database.process.kill()
         server.database.process.wait()
@@ -143,6 +144,7 @@ def test_a_backup_with_a_new_id_succeeds_after_a_restart_during_a_backup():
         client.schema.delete_class("Article")
         client.backup.restore("second", "filesystem", wait_for_completion=True)
         assert stored_uuids(client, "Article") == {uuid}
+        assert_searchable(client, "Article")
 
 
 @pytest.mark.starts_server("1.39")

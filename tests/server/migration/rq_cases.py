@@ -10,6 +10,7 @@ from uuid import uuid4
 import weaviate
 from tests.server.migration.recall import COUNT, UNNAMED, DrawnVectors
 from tests.support.definitions import classes_like, prop
+from tests.support.indexes import assert_searchable
 from tests.support.servers import wait_until_writable
 from weaviate.cli.command_line import main
 from weaviate.exceptions import ClassNotFoundError
@@ -168,6 +169,8 @@ def copy_twice(case):
     with local_file(case) as file:
         for _ in range(2):
             assert main(["copy", "--from", file, "--to", case.url]) == 0
+    if case.filled:
+        assert_searchable(case.client, case.name, "used" if case.has_tenants else None)
 
 
 def export_and_import(case):

@@ -6,6 +6,7 @@ import pytest
 import weaviate
 from tests.server.migration.recall import COUNT, UNNAMED, DrawnVectors
 from tests.support.definitions import prop
+from tests.support.indexes import assert_searchable
 from tests.support.servers import since, wait_until_writable
 
 SETTINGS = {"pq": {"centroids": 16, "segments": 128}, "rq": {"rescoreLimit": 30}, "sq": {"trainingLimit": 500}}
@@ -111,3 +112,4 @@ def test_an_interrupted_migration_finishes_the_updates(client, url, name, compre
     client.schema.apply(definition | NEEDS_COPY, **options)
 
     check_notes(client, compression)
+    assert_searchable(client, "Note")

@@ -6,6 +6,7 @@ import weaviate
 from tests.server.migration.two_models import TRANSFORMERS
 from tests.server.text_model import vector_of
 from tests.support.definitions import ONE, prop
+from tests.support.indexes import assert_searchable
 from tests.support.servers import NEWEST
 from weaviate.cli.command_line import main
 
@@ -61,6 +62,7 @@ def test_a_property_that_is_added_before_the_switch_keeps_its_settings(client):
 
     check_note(client)
     assert skipped_properties(client) == ["code"]
+    assert_searchable(client, "Note")
 
 
 def test_ensure_creates_the_class_from_the_definition_of_a_server(client):

@@ -7,6 +7,7 @@ import pytest
 
 import weaviate
 from tests.support.definitions import ONE, classes_like, stored, typed
+from tests.support.indexes import assert_searchable, drawn_vector
 from tests.support.local_mode import IN_PROCESS
 from tests.support.servers import wait_until_writable
 from weaviate.util import parse_version_string
@@ -91,9 +92,10 @@ def test_an_old_worker_gets_a_renamed_property_back_empty_and_a_repeated_apply_m
     client.schema.ensure(new)
 
     assert (types(client, name), len(classes_like(client, name))) == ({"headline": "text", "title": "text"}, 1)
-    client.data_object.create({"title": "Tides"}, name, ONE)
+    client.data_object.create({"title": "Tides"}, name, ONE, drawn_vector(ONE))
     client.schema.apply(new, rename={f"{name}.title": "headline"})
     assert stored(client, name) == {ONE: {"headline": "Tides"}}
+    assert_searchable(client, name)
 
 
 @pytest.mark.since("1.30")

@@ -6,7 +6,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.support.indexes import missed_by_search
+from tests.support.indexes import assert_searchable, missed_by_search
 from tests.support.migrations import BEFORE_SWITCH, OLD, WANTED
 from tests.support.servers import since
 from weaviate.util import generate_uuid5
@@ -55,4 +55,4 @@ def test_a_blocked_run_reaches_its_switch_and_the_advice_after_ctrl_c_rebuilds_t
 
         assert dropped
         assert missed_by_search(client, "Article_v2") == dropped
-        assert not missed_by_search(client, "Article_v3")
+        assert_searchable(client, "Article_v3")

@@ -4,6 +4,7 @@ import pytest
 
 import weaviate
 from tests.support.definitions import ONE, TWO, prop, stored
+from tests.support.indexes import assert_searchable, drawn_vector
 from tests.support.servers import since
 from tests.support.shared_servers import WITH_USERS
 from weaviate import Tenant, TenantActivityStatus
@@ -33,7 +34,7 @@ class Library:
         for tenant in TENANTS:
             book = {"pages": "7", "by": [{"beacon": f"weaviate://localhost/{self.author}/{TWO}"}]}
             client.data_object.create({}, self.author, TWO, tenant=tenant)
-            client.data_object.create(book, self.book, ONE, tenant=tenant)
+            client.data_object.create(book, self.book, ONE, drawn_vector(tenant), tenant=tenant)
 
     def refill(self, settings=None, *, switch=True):
         wanted = {"class": self.book, "properties": [prop("pages", "int")], **(settings or {})}
@@ -46,6 +47,10 @@ class Library:
         """Return the pages and the number of references of each tenant's book."""
         books = [stored(self.client, self.book, tenant=tenant)[ONE] for tenant in TENANTS]
         return [(book["pages"], len(book.get("by") or ())) for book in books]
+
+    def assert_searchable(self):
+        for tenant in TENANTS:
+            assert_searchable(self.client, self.book, tenant)
 
 
 def test_a_class_stays_until_the_tenant_that_it_refers_to_is_active(client, name):
@@ -61,6 +66,7 @@ def test_a_class_stays_until_the_tenant_that_it_refers_to_is_active(client, name
     library.refill()
 
     assert library.books() == [(7, 1), (7, 1)]
+    library.assert_searchable()
 
 
 @pytest.mark.since("1.30")
@@ -72,6 +78,7 @@ def test_a_tenant_that_is_activated_on_use_stops_no_refill(client, name):
     library.refill()
 
     assert library.books() == [(7, 1), (7, 1)]
+    library.assert_searchable()
 
 
 def test_references_to_a_deleted_tenant_are_left_out(client, name):
@@ -82,6 +89,7 @@ def test_references_to_a_deleted_tenant_are_left_out(client, name):
     library.refill()
 
     assert library.books() == [(7, 0), (7, 1)]
+    library.assert_searchable()
 
 
 def test_a_class_that_indexes_null_states_stays_until_a_deleted_tenant_is_added(client, name):
@@ -95,6 +103,7 @@ def test_a_class_that_indexes_null_states_stays_until_a_deleted_tenant_is_added(
     library.refill(NULL_STATES)
 
     assert library.books() == [(7, 0), (7, 1)]
+    library.assert_searchable()
 
 
 @pytest.mark.parametrize("version", since("1.30", usually=["1.30", "1.39"]))

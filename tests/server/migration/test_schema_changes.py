@@ -11,6 +11,7 @@ import pytest
 import weaviate
 from tests.support import servers, worker_changes
 from tests.support.definitions import ONE, THREE, TWO, classes_like, stored, typed
+from tests.support.indexes import assert_searchable, drawn_vector, missed_by_search
 from tests.support.local_mode import IN_PROCESS
 from tests.support.servers import NEWEST, wait_until_writable
 from weaviate import Tenant, TenantActivityStatus
@@ -77,7 +78,7 @@ def test_an_edited_definition_is_applied_and_all_other_values_stay(client, name,
 def test_values_that_do_not_fit_stop_the_switch_until_they_are_corrected(client, name):
     client.schema.create_class({"class": name, "properties": typed(words="text")})
     for uuid, words in {ONE: "12", TWO: "many", THREE: "3"}.items():
-        client.data_object.create({"words": words}, name, uuid)
+        client.data_object.create({"words": words}, name, uuid, drawn_vector(uuid))
     wanted = {"class": name, "properties": typed(words="int")}
 
     with pytest.raises(MigrationError, match=f"{TWO}: words: 'many' can't be converted to int") as caught:
@@ -88,6 +89,7 @@ def test_values_that_do_not_fit_stop_the_switch_until_they_are_corrected(client,
 
     assert list(caught.value.failed) == [(None, TWO)]
     assert stored(client, name) == {ONE: {"words": 12}, TWO: {"words": 99}}
+    assert_searchable(client, name)
 
 
 @pytest.mark.same_on_all_versions
@@ -205,6 +207,8 @@ def test_workers_that_apply_one_schema_at_once_all_succeed(client, name, weaviat
     assert worker_changes.contents(client, name) == expected
     assert len(classes_like(client, name)) == len(schema["classes"])
     assert not client.schema.diff(schema, **options)
+    if expected:
+        assert_searchable(client, name)
 
 
 def applied(client, name, *schemas, rename=None, drop=()):
@@ -311,7 +315,7 @@ def test_an_unfinished_copy_loses_the_objects_and_tenants_whose_absence_the_serv
     )
     client.schema.add_class_tenants(name, ["a", "b"])
     for uuid in ONE, TWO, THREE:
-        client.data_object.create({"words": 1}, name, uuid, tenant="a")
+        client.data_object.create({"words": 1}, name, uuid, drawn_vector(uuid), tenant="a")
     wanted = {"class": name, "properties": typed(words="text")}
     client.schema.apply(wanted, switch=False)
     client.schema.remove_class_tenants(name, ["b"])
@@ -322,6 +326,7 @@ def test_an_unfinished_copy_loses_the_objects_and_tenants_whose_absence_the_serv
 
     assert [tenant.name for tenant in client.schema.get_class_tenants(name)] == ["a"]
     assert stored(client, name, tenant="a") == {ONE: {"words": "1"}}
+    assert_searchable(client, name, tenant="a")
 
 
 def test_tenants_keep_their_objects_and_statuses(client, name):
@@ -370,7 +375,7 @@ def test_no_class_can_have_the_name_of_an_alias(client, name):
 @pytest.mark.not_for(*IN_PROCESS, reason="other programs need a URL")
 def test_a_writer_that_races_for_the_free_name_loses_nothing(client, name, back_end, weaviate_url):
     client.schema.create_class({"class": name, "properties": typed(words="int")})
-    acknowledged, stop = [client.data_object.create({"words": 1}, name, vector=[1.0, 2.0])], threading.Event()
+    acknowledged, stop = [client.data_object.create({"words": 1}, name, vector=drawn_vector(0))], threading.Event()
     refusals = [UnexpectedStatusCodeException]
     if back_end.version == "1.24":
         # If the class is deleted just after a write was validated, the server panics and sends an empty response.
@@ -383,8 +388,9 @@ def test_a_writer_that_races_for_the_free_name_loses_nothing(client, name, back_
     def write():
         with weaviate.Client(weaviate_url) as other:
             while not stop.wait(pause):
+                vector = drawn_vector(len(acknowledged))
                 with suppress(*refusals):
-                    acknowledged.append(other.data_object.create({"words": 1}, name, vector=[1.0, 2.0]))
+                    acknowledged.append(other.data_object.create({"words": 1}, name, vector=vector))
 
     with ThreadPoolExecutor() as pool:
         writer = pool.submit(write)
@@ -395,8 +401,9 @@ def test_a_writer_that_races_for_the_free_name_loses_nothing(client, name, back_
         writer.result()
 
     vectors = stored(client, name, "vector")
-    assert [uuid for uuid in acknowledged if vectors.get(uuid) != [1.0, 2.0]] == []
+    assert [uuid for number, uuid in enumerate(acknowledged) if vectors.get(uuid) != drawn_vector(number)] == []
     assert len(classes_like(client, name)) == 1
+    assert missed_by_search(client, name).isdisjoint(acknowledged)  # a refused write may be half stored
 
 
 @pytest.mark.parametrize("tenant", [None, "a"])
