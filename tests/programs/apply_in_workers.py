@@ -20,6 +20,7 @@ from concurrent.futures import ProcessPoolExecutor
 import weaviate
 from tests.support import servers
 from tests.support.definitions import classes_like
+from tests.support.indexes import missed_by_search
 from tests.support.worker_changes import CHANGES, contents, prepare
 
 
@@ -68,6 +69,8 @@ def try_change(url, pool, kind, number, arguments):
         problems = [problem for job in jobs if (problem := job.result())]
         if contents(client, name) != expected:
             problems.append("the objects differ")
+        if expected and (missed := missed_by_search(client, name)):
+            problems.append(f"vector searches miss {len(missed)} objects")
         classes = classes_like(client, name)
         if arguments.kill and kind == "refill":  # the copy is kept if the killed run had begun the switch
             classes = [each for each in classes if each != f"{name}_v2"]

@@ -8,10 +8,12 @@ it. Each is made twice at once: by a default client, and with `repairs=False` an
 twice the time of the second, plus a second. Every job must finish. Reads of one replica must not wait at all.
 Deletions need the leader with `repairs=False`, so their second call is a bare message, as weaviate-client 4 sends it.
 An exact delete compares the replicas, for which the server itself waits 30 seconds for a frozen node.
+At the end, the objects are written again. After `schema.repair_index`, a vector search on each node must find them.
 
 With `--unreplicated`, the classes have no replicas, and a node is shut down, killed or frozen at drawn moments of each
 job. A job must reach all objects, or say that it failed. `schema.apply` must lose none, even if it fails and is repeated
-with `accept=["writers"]`. See `drawn_outages.py`. The job `RayRead` needs Ray.
+with `accept=["writers"]`. A vector search must find what a job has written. See `drawn_outages.py`. The job `RayRead`
+needs Ray.
 
 `failed_calls` is the last part of `ledger_on_cluster`. It checks the results at QUORUM, after the cluster has noticed
 the loss. Its calls are those that weaviate-client 4 can make then, by its names. Each has a class of its own, so that
@@ -35,6 +37,7 @@ import weaviate
 from tests.programs import unreplicated_jobs
 from tests.programs.drawn_outages import FAULTS, check_outages, node_away
 from tests.programs.three_nodes import NODES, ThreeNodes
+from tests.support.indexes import assert_searchable
 from weaviate.connect import message_api
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.search.filters import deletion_message
@@ -177,7 +180,8 @@ def failed_calls(deployment, *, kills):
 def _definition(name):
     kinds = {"number": "int", "word": "text", "cites": "Source"}
     properties = [{"name": name, "dataType": [kind]} for name, kind in kinds.items()]
-    return {"class": name, "vectorizer": "none", "properties": properties, "replicationConfig": {"factor": 3}}
+    vectors = {"vectorizer": "none", "vectorIndexType": "flat"}  # a cut write can leave an hnsw node unlinked
+    return {"class": name, "properties": properties, "replicationConfig": {"factor": 3}, **vectors}
 
 
 def _add_objects(client, names):
@@ -387,6 +391,16 @@ def check_scenario(cluster, scenario):
     return sum(map(bool, problems.values()))
 
 
+def _check_searches(cluster):
+    """Write the objects again, and repair and search each replica of the classes whose writes have met the faults."""
+    _reset_objects(cluster)
+    for url in cluster.urls:
+        with weaviate.Client(url) as client:
+            for name in OWN_CLASSES.values():
+                client.schema.repair_index(name)
+                assert_searchable(client, name)
+
+
 def main():
     jobs = {kind.__name__: kind for kind in unreplicated_jobs.JOBS}
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
@@ -418,7 +432,8 @@ def main():
             for call, make in _timed_calls(repairs=True).items():  # loads the client's modules before any is timed
                 make(client, OWN_CLASSES.get(call, SHARDED))
         problems = sum(check_scenario(cluster, scenario) for scenario in arguments.scenarios or SCENARIOS)
-    print(f"{problems} calls are slow or fail")
+        print(f"{problems} calls are slow or fail", flush=True)
+        _check_searches(cluster)
     sys.exit(bool(problems))
 
 

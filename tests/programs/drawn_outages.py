@@ -113,6 +113,8 @@ class HeldRun(WebServer):
             self.job.recover()
         if destroyed := self.job.destroyed():
             return SILENT, f"{destroyed} of {self.job.size} objects are lost"
+        if unfound := self.job.missed_by_search():
+            return SILENT, f"vector searches miss {len(unfound)} of {self.job.size} objects"
         if self.error:
             return LOUD, " ".join(str(self.error).split())[:200]
         if missed := self.job.missed(self.result):

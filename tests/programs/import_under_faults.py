@@ -2,7 +2,8 @@
 
     python -m tests.programs.import_under_faults VERSION [COUNT] [--asyncio]
 
-Every object must be stored or reported as failed. Takes a minute or two.
+Every object must be stored or reported as failed. A vector search must find those that were reported as stored, unless the
+log has named `schema.repair_index`. After that call, it must find all that the server has. Takes a minute or two.
 """
 
 from __future__ import annotations
@@ -19,6 +20,8 @@ from random import Random
 from typing import TYPE_CHECKING, Any
 
 import weaviate
+from tests.server.combinations.workbench import messages
+from tests.support.indexes import assert_searchable, missed_by_search
 from tests.support.servers import newest_release, options
 from weaviate.embedded import EmbeddedDB
 from weaviate.exceptions import WeaviateBaseError
@@ -106,13 +109,15 @@ def main() -> None:
 
 
 def lost_objects(server: FragileServer, count: int, add: AddAll) -> set[str]:
-    """Import objects with a faulty server, print what became of them, and return those that are nowhere."""
+    """Import objects with a faulty server, print what became of them, and return those that were lost in silence."""
     reader = weaviate.Client(server.url)
     reader.schema.create_class({"class": "Article", "properties": [{"name": "number", "dataType": ["int"]}]})
     numbers = Random(1)
     objects = {generate_uuid5(number): [numbers.uniform(-1, 1) for _ in range(8)] for number in range(count)}
     started = time.monotonic()
-    batch, raised = add(server, objects)
+    with messages() as said:
+        batch, raised = add(server, objects)
+    print(*said.warned, *said.logged, sep="\n")
     seconds = time.monotonic() - started
     counts = batch.snapshot()
     named = {item.uuid for item in batch.failed_objects}
@@ -123,7 +128,12 @@ def lost_objects(server: FragileServer, count: int, add: AddAll) -> set[str]:
     print(
         f"read back {len(there)}, named {len(named)}, neither {len(lost)}, said to be missing but there {len(refused & there)}"
     )
-    return lost
+    unfound = missed_by_search(reader, "Article")
+    print(f"vector searches miss {len(unfound)}, of which {len(unfound - named)} were reported as stored", flush=True)
+    print(f"repair_index has repaired {len(reader.schema.repair_index('Article'))}", flush=True)
+    assert_searchable(reader, "Article")
+    is_advised = any("schema.repair_index" in line for line in said.logged)
+    return lost if is_advised else lost | (unfound - named)
 
 
 def add_all(server: FragileServer, objects: dict[str, list[float]]) -> tuple[Batch, int]:

@@ -4,8 +4,8 @@
 
 Each seed draws the shards, the kinds of write, the time that the model takes, and a signal that may end the command
 while it waits for writes in flight. The command then runs again. Classes have no replicas, because nodes retry a
-refused write only for those. No object is written twice, so that no later write hides a loss. After a failure, the exit
-status is 1.
+refused write only for those. No object is written twice, so that no later write hides a loss. A vector search must find
+every object of the new class. After a failure, the exit status is 1.
 """
 
 from __future__ import annotations
@@ -31,6 +31,7 @@ from tests.programs.migrate_under_load import apply_command, checkpoint, class_n
 from tests.programs.three_nodes import server_or_cluster
 from tests.server import text_model
 from tests.support import stand_ins
+from tests.support.indexes import drawn_vector, missed_by_search
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.util import generate_uuid5
 
@@ -38,6 +39,7 @@ KEPT = "Article_v2"
 WANTED = {"class": "Article", "properties": [{"name": "words", "dataType": ["int"]}]}
 OLD_BODY, NEW_BODY = "stored before", "written meanwhile"
 OBJECTS = 300
+DIMENSIONS = len(text_model.vector_of(NEW_BODY))
 WRITERS = 6
 NEW_OBJECT_WRITES = ("create", "upsert", "batch")
 WRITES = (*NEW_OBJECT_WRITES, "replace", "update", "delete")
@@ -79,9 +81,10 @@ class SlowModel:
 class Writers:
     """A thread for each kind of write. `states` has the bodies that each uuid may have, with None for no object."""
 
-    def __init__(self, url, kinds):
+    def __init__(self, url, kinds, *, with_vectors):
         self.url = url
         self.kinds = kinds
+        self.with_vectors = with_vectors
         self.states = {generate_uuid5(number): {OLD_BODY} for number in range(OBJECTS)}
         self.unwritten = iter(list(self.states))
         self.numbers = count(OBJECTS)
@@ -110,7 +113,7 @@ class Writers:
         state = None if kind == "delete" else NEW_BODY
         self.states.setdefault(uuid, {None}).add(state)  # a write that fails may have happened
         try:
-            write(client, kind, uuid)
+            write(client, kind, uuid, drawn_vector(uuid, DIMENSIONS) if self.with_vectors else None)
         except WeaviateBaseError:
             self.failures.append(kind)
         else:
@@ -124,19 +127,19 @@ class Writers:
         return {uuid: self.acknowledged.get(uuid, "no write") for uuid in wrong}
 
 
-def write(client, kind, uuid):
+def write(client, kind, uuid, vector):
     properties = {"body": NEW_BODY}
     if kind == "create":
-        client.data_object.create(properties, "Article", uuid)
+        client.data_object.create(properties, "Article", uuid, vector)
     elif kind == "update":
         client.data_object.update(properties, "Article", uuid)
     elif kind == "delete":
         client.data_object.delete(uuid, "Article")
     elif kind == "batch":
         with client.batch.configure(callback=None, raise_on_error=True) as batch:
-            batch.add_data_object(properties, "Article", uuid)
+            batch.add_data_object(properties, "Article", uuid, vector)
     else:
-        client.data_object.replace(properties, "Article", uuid, upsert=kind == "upsert")
+        client.data_object.replace(properties, "Article", uuid, vector, upsert=kind == "upsert")
 
 
 def fill(client, run):
@@ -144,15 +147,15 @@ def fill(client, run):
         "class": KEPT,
         "properties": [{"name": name, "dataType": ["text"]} for name in ("body", "words")],
         "shardingConfig": {"desiredCount": run.shards},
+        "vectorIndexType": "flat",  # the model gives all writes the same vector, which can leave an hnsw node unlinked
         "vectorizer": text_model.MODULE if run.model_seconds else "none",
     }
     client.schema.create_class(definition)
     client.alias.create("Article", KEPT)
     with client.batch.configure(raise_on_error=True) as batch:
         for number in range(OBJECTS):
-            batch.add_data_object(
-                {"body": OLD_BODY, "words": str(number)}, KEPT, generate_uuid5(number), [number, 1, 2, 3]
-            )
+            vector = drawn_vector(number, DIMENSIONS)
+            batch.add_data_object({"body": OLD_BODY, "words": str(number)}, KEPT, generate_uuid5(number), vector)
 
 
 def apply_beside_writers(command, client, run, writers):
@@ -177,7 +180,7 @@ def migrate(client, url, run, file):
     """Run one migration, print what happened, and return True if all is as promised."""
     fill(client, run)
     command = apply_command(file, url, "--keep-old")
-    writers = Writers(url, run.writes)
+    writers = Writers(url, run.writes, with_vectors=not run.model_seconds)
     started = time.monotonic()
     with writers.running():
         status, output = apply_beside_writers(command, client, run, writers)
@@ -186,10 +189,11 @@ def migrate(client, url, run, file):
             again = subprocess.run(command, capture_output=True, text=True, timeout=COMMAND_SECONDS, check=False)
             status, output = again.returncode, output + again.stdout + again.stderr
     wrong = writers.wrong_objects(client)
+    missed = missed_by_search(client, "Article")
     is_tidy = sorted(class_names(client)) == [KEPT, "Article_v3"] and not is_read_only(client, KEPT)
     counts = f"{len(writers.acknowledged)} writes acknowledged, {len(writers.failures)} failed, {len(wrong)} lost"
-    print(f"  {time.monotonic() - started:.0f} s, {counts}", flush=True)
-    is_right = is_tidy and not status and not wrong
+    print(f"  {time.monotonic() - started:.0f} s, {counts}, {len(missed)} missed by searches", flush=True)
+    is_right = is_tidy and not status and not wrong and not missed
     if not is_right:
         print(f"  FAILED with status {status}, {is_tidy=} and the wrong objects {wrong}:\n{output}", flush=True)
     return is_right

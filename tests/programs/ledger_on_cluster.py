@@ -4,8 +4,9 @@
 
 A ledger has every write that was acknowledged. A minute after the last one, each replica must agree with it. The seed
 chooses the calls and their nodes; which of them meet a fault depends on the timing. Two faults of the server, which no
-client can prevent at QUORUM, are printed apart and don't fail the run: see `cause_of`. At the end, one node stays
-down for the calls of `calls_with_node_down.py`.
+client can prevent at QUORUM, are printed apart and don't fail the run: see `cause_of`. After
+`schema.repair_index`, a vector search on each node must find every object. At the end, one node stays down for the calls
+of `calls_with_node_down.py`.
 
 With `--production`, the cluster has roles and no GraphQL. Calls name their class by an alias, and have an application's
 key: it may do anything with objects and read classes, but not nodes or aliases.
@@ -28,6 +29,7 @@ from uuid import UUID
 import weaviate
 from tests.programs.calls_with_node_down import CLASSES, LEVEL, SOURCE, failed_calls
 from tests.programs.three_nodes import APPLICATION_KEY, NODES, ROOT_KEY, WITH_ROLES, ThreeNodes
+from tests.support.indexes import drawn_vector, missed_by_search
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.rbac import Permissions
 
@@ -35,6 +37,7 @@ CLASS = "Entry"
 DEFINITION = {
     "class": CLASS,
     "vectorizer": "none",
+    "vectorIndexType": "flat",  # a cut single write can leave an unlinked node in an hnsw graph, which no repair sees
     "properties": [{"name": "number", "dataType": ["int"]}, {"name": "cites", "dataType": ["Source"]}],
     "replicationConfig": {"factor": 3, "asyncEnabled": True, "deletionStrategy": "TimeBasedResolution"},
 }
@@ -81,7 +84,7 @@ class Deployment:
         self.cluster, self.is_production = cluster, is_production
         if is_production:
             objects = Permissions.data("*", create=True, read=True, update=True, delete=True)
-            with self._operator() as client:
+            with self.operator() as client:
                 client.roles.create("application", [objects, Permissions.classes("*", read=True)])
                 client.users.assign_roles("application", "application")
 
@@ -89,7 +92,7 @@ class Deployment:
         return f"Current{name}" if self.is_production else name
 
     def create_classes(self, definitions):
-        with self._operator() as client:
+        with self.operator() as client:
             for definition in definitions:
                 client.schema.create_class(definition)
                 if self.is_production:
@@ -102,8 +105,8 @@ class Deployment:
         client.batch.configure(callback=None, raise_on_error=True, connection_error_retries=1, **LEVEL)
         return client
 
-    def _operator(self):
-        return weaviate.Client(self.cluster.urls[0], weaviate.AuthApiKey(ROOT_KEY) if self.is_production else None)
+    def operator(self, node=0):
+        return weaviate.Client(self.cluster.urls[node], weaviate.AuthApiKey(ROOT_KEY) if self.is_production else None)
 
 
 class Writer:
@@ -152,17 +155,18 @@ class Writer:
     # Each call returns the number and the references of its objects, or None if it was not acknowledged for all.
 
     def create(self, client, uuids, _):
-        client.data_object.create({"number": 0}, self.name, uuids[0], **LEVEL)
+        client.data_object.create({"number": 0}, self.name, uuids[0], drawn_vector(uuids[0]), **LEVEL)
         return 0, 0
 
     def create_in_batch(self, client, uuids, _):
         with client.batch as batch:
             for uuid in uuids:
-                batch.add_data_object({"number": 0}, self.name, uuid)
+                batch.add_data_object({"number": 0}, self.name, uuid, drawn_vector(uuid))
         return 0, 0
 
     def import_new(self, client, uuids, _):
-        client.batch.import_objects([{"id": uuid, "number": 0} for uuid in uuids], self.name, if_exists="skip")
+        rows = [{"id": uuid, "number": 0, "vector": drawn_vector(uuid)} for uuid in uuids]
+        client.batch.import_objects(rows, self.name, if_exists="skip")
         return 0, 0
 
     def import_again(self, client, uuids, _):
@@ -184,7 +188,7 @@ class Writer:
         return entry.number + 1, entry.references
 
     def replace(self, client, uuids, entry):
-        client.data_object.replace({"number": entry.number + 1}, self.name, uuids[0], **LEVEL)
+        client.data_object.replace({"number": entry.number + 1}, self.name, uuids[0], drawn_vector(uuids[0]), **LEVEL)
         return entry.number + 1, 0
 
     def add_reference(self, client, uuids, entry):
@@ -306,6 +310,18 @@ def check_ledger(deployment, seed):
     return not taken_for_new and all(cause != LOST for cause, _ in wrong)
 
 
+def check_searches(deployment, _seed):
+    """Print what searches miss on each node after the repair that replicas need, and return True if that is nothing."""
+    results = []
+    for node in NODES:
+        with deployment.operator(node) as client:
+            repaired = client.schema.repair_index(CLASS)
+            missed = missed_by_search(client, CLASS)
+        print(f"node {node}: {len(repaired)} objects were repaired, and vector searches miss {len(missed)}")
+        results.append(not missed)
+    return all(results)
+
+
 def check_with_node_down(deployment, seed):
     """Print the calls that fail with one node down, and return True if there is none."""
     kills = seed % 2 == 1
@@ -331,7 +347,7 @@ def main():
         deployment.create_classes([{"class": "Source", "replicationConfig": {"factor": 3}}, DEFINITION])
         with deployment.client(0) as client:
             client.data_object.create({}, "Source", SOURCE, consistency_level="ALL")
-        passed = [check(deployment, arguments.seed) for check in (check_ledger, check_with_node_down)]
+        passed = [check(deployment, arguments.seed) for check in (check_ledger, check_searches, check_with_node_down)]
     sys.exit(not all(passed))
 
 

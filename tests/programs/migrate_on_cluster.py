@@ -6,7 +6,8 @@
 A run must succeed with every acknowledged write and delete in effect, or stop with an error and a class that takes
 writes. Then the writer pauses and does what the error says, and the command must succeed with everything in effect.
 In a class with replicas, each object is read from each node. A second class is present, because older nodes list
-its shards among those of the first.
+its shards among those of the first. At the end, a vector search on each node must find every object. The indexes are
+flat, because a cut write can leave an unlinked node in an hnsw graph, which no repair sees.
 
 With `--named-vectors`, the classes have two named vectors, one shard or three, and no replicas. Run that on 1.35, whose
 list lacks the named vectors of other nodes. `--plain-list` turns the workaround for this bug off. A run may then stop for
@@ -36,6 +37,7 @@ import httpx
 import weaviate
 from tests.programs.three_nodes import NODES, ThreeNodes
 from tests.support.definitions import typed
+from tests.support.indexes import missed_by_search
 from weaviate.util import generate_uuid5
 
 COUNT = 120
@@ -99,9 +101,11 @@ class Run:
         if self.has_references:
             properties.append({"name": "next", "dataType": [stored]})
         if self.has_named_vectors:
-            settings = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+            settings = {"vectorizer": {"none": {}}, "vectorIndexType": "flat"}
             definition["vectorConfig"] = {"cover": settings, "plot": settings}
             definition["shardingConfig"] = {"desiredCount": self.shards}
+        else:
+            definition["vectorIndexType"] = "flat"
         self.call("POST", "/schema", {"class": OTHER_CLASS, "properties": typed(name="text")}).raise_for_status()
         self.call("POST", "/schema", definition).raise_for_status()
         if stored != self.name:
@@ -260,6 +264,16 @@ class Run:
             return False
         return number in states
 
+    def missed(self, *, may_have_cut_writes):
+        """Return the uuids that a search misses on some node. The client checks no replica, and no other's write."""
+        missed = set()
+        for url in self.cluster.urls:
+            with weaviate.Client(url) as client:
+                if may_have_cut_writes or self.factor > 1:
+                    client.schema.repair_index(self.name)
+                missed |= missed_by_search(client, self.name)
+        return missed
+
     def is_usable(self, error):
         """Return True if a stopped run has left a class that takes writes, and does not call it incomplete."""
         is_left_unusable = re.search("still read-only|may be read-only|may be missing", error)
@@ -279,16 +293,24 @@ class Run:
         """Check a migration that can't go on. Its copy and its checkpoint may stay."""
         is_locked = not self.is_usable(error)
         wrong = self.wrong(type_of_words=str)
+        missed = self.missed(may_have_cut_writes=True)
         self.clear()
         outcome = f"stop ({cause_of(error)})"
-        return f"WRONG: {len(wrong)} objects, locked: {is_locked}, after {outcome}" if wrong or is_locked else outcome
+        if wrong or missed or is_locked:
+            return (
+                f"WRONG: {len(wrong)} objects, {len(missed)} missed by searches, locked: {is_locked}, after {outcome}"
+            )
+        return outcome
 
     def outcome_of_end(self, errors, *, is_locked):
         """Check a migration that should be finished."""
-        wrong, classes = () if errors[-1] else self.wrong(), self.clear()
+        wrong = () if errors[-1] else self.wrong()
+        missed = () if errors[-1] else self.missed(may_have_cut_writes=self.writer != "before")
+        classes = self.clear()
         outcome = f"error ({cause_of(errors[0])})" if errors[0] else "success"
-        if wrong or errors[-1] or classes != 1 or is_locked:
-            return f"WRONG: {len(wrong)} objects, {classes} classes, locked: {is_locked}, after {outcome}"
+        if wrong or missed or errors[-1] or classes != 1 or is_locked:
+            counts = f"{len(wrong)} objects, {len(missed)} missed by searches, {classes} classes"
+            return f"WRONG: {counts}, locked: {is_locked}, after {outcome}"
         return outcome
 
     def run(self):

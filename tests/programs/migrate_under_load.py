@@ -4,7 +4,7 @@
     python -m tests.programs.migrate_under_load VERSION COUNT --async-indexing RUNS [--seed FIRST] [--three-nodes]
 
 VERSION is that of a real server, or "local". `weaviate schema apply` runs in its own process, once for each of the
-changes. With the default of 100,000 objects, each takes some minutes.
+changes. A vector search must then find every object. With the default of 100,000 objects, each takes some minutes.
 
 Servers acknowledge the delete of a missing object, so a refill under writers needs --accept writers. The writer
 deletes only objects that are back. With --blind-deletes it deletes any, and those that come back are counted.
@@ -36,7 +36,7 @@ import weaviate
 from tests.programs.three_nodes import server_or_cluster
 from tests.server.text_model import MODULE, serving_model, vector_of
 from tests.support import servers, stand_ins
-from tests.support.indexes import missed_by_search
+from tests.support.indexes import assert_searchable, missed_by_search
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.server import Server
 from weaviate.migration.checkpoints import CHECKPOINT_UUID
@@ -231,6 +231,7 @@ def migrate(client, load, done, folder):
     for kind, uuids in wrong.items():
         for uuid in uuids[:20]:
             print(f"  {kind}: {uuid} after {', '.join(load.history[uuid])}", flush=True)
+    assert_searchable(client, "Article")
     is_in_time = kills or reads <= max(plan.unavailable_seconds, 1)
     return is_in_time and not any(wrong.values()) and not client.schema.diff(file, **arguments)
 

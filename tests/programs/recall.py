@@ -4,7 +4,7 @@
     python -m tests.programs.recall 1.39 SEED --kills
 
 A call may cost recall only if it is known to, and warns. With --kills, migrations are killed after each of their
-writes, and must then finish with all objects, RQ and their recall. After a failure, the exit status is 1.
+writes, and must then finish with RQ, its recall, and all objects in their indexes. After a failure, the exit status is 1.
 """
 
 import argparse
@@ -23,6 +23,7 @@ from tests.server.migration import rq_cases
 from tests.server.migration.rq_cases import HARMLESS, NEEDS_COPY, REFILL, TOLERANCE, WARNED, Case
 from tests.support import servers
 from tests.support.definitions import stored
+from tests.support.indexes import missed_by_search
 from tests.support.migrations import Crash
 
 KILLED = [("both kinds, one empty", {"alias": True}), ("both kinds", REFILL), ("empty tenant", REFILL)]
@@ -70,7 +71,8 @@ class Killed(httpx2.HTTPTransport):
 def kill_and_resume(new_case, expected, shape, options, transport):
     with new_case(shape) as case:
         case.create()
-        read = partial(stored, case.client, case.name, "vector", "used" if case.has_tenants else None)
+        tenant = "used" if case.has_tenants else None
+        read = partial(stored, case.client, case.name, "vector", tenant)
         before = read()
         with weaviate.Client(case.url, transport=transport) as first, suppress(Crash):
             first.schema.apply(case.wanted | NEEDS_COPY, **options)
@@ -82,10 +84,11 @@ def kill_and_resume(new_case, expected, shape, options, transport):
             case.client.schema.apply(case.wanted | NEEDS_COPY, **options)
         has_rq = case.client.schema.get(case.name)["vectorIndexConfig"]["rq"]["enabled"]
         is_equal = read() == before
+        missed = len(missed_by_search(case.client, case.name, tenant))
         recall = case.lasting_recall(expected)
-    if has_rq and is_equal and recall >= expected - TOLERANCE:
+    if has_rq and is_equal and not missed and recall >= expected - TOLERANCE:
         return "whole"
-    print(f"{shape}, {options}, write {transport.last_write}: {has_rq=}, {is_equal=}, {recall=}", flush=True)
+    print(f"{shape}, {options}, write {transport.last_write}: {has_rq=}, {is_equal=}, {missed=}, {recall=}", flush=True)
     return "failed"
 
 

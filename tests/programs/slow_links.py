@@ -24,6 +24,7 @@ from uuid import UUID
 import weaviate
 from tests.support import servers
 from tests.support.blocking_facade import blocking_client
+from tests.support.indexes import assert_searchable
 from tests.support.relay import AUTHORITY, Relay
 from weaviate.connect.http import HttpTranslation
 from weaviate.connect.protobuf import decode
@@ -106,6 +107,7 @@ def run(url, name, link, kind, count):
     with weaviate.Client(url) as near:
         assert near.schema.get(name)["vectorIndexConfig"]["distance"] == "dot"
         assert exported(near, name) == vectors
+        assert_searchable(near, name)
     assert Counter(uploads.values()) == {1: 2 * count}, "each object goes once to the class, and once to its copy"
 
 

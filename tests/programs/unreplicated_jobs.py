@@ -7,6 +7,7 @@ from contextlib import suppress
 
 import weaviate
 from tests.support.definitions import classes_like, prop
+from tests.support.indexes import drawn_vector, missed_by_search
 from weaviate.exceptions import MigrationError
 from weaviate.util import generate_uuid5
 
@@ -21,7 +22,7 @@ class ReportedFailureError(Exception):
 
 
 def rows_of(numbers, state="old"):
-    return [{"id": generate_uuid5(number), "number": number, "state": state} for number in numbers]
+    return [{"id": generate_uuid5(n), "number": n, "state": state, "vector": drawn_vector(n)} for n in numbers]
 
 
 def numbers_of(objects):
@@ -39,7 +40,9 @@ class Job:
         self.numbers = range(self.size)
 
     def definition(self):
-        return {"class": self.name, "vectorizer": "none", "properties": [prop("number", "int"), prop("state", "text")]}
+        """The index is flat, because no repair sees the unlinked nodes that a cut leaves in several hnsw shards."""
+        properties = [prop("number", "int"), prop("state", "text")]
+        return {"class": self.name, "vectorizer": "none", "vectorIndexType": "flat", "properties": properties}
 
     def create(self):
         self.client.schema.create_class(self.definition())
@@ -75,6 +78,10 @@ class Job:
     def destroyed(self):
         """Return the number of objects that a run has lost. No error excuses that."""
         return 0
+
+    def missed_by_search(self):
+        """Return the uuids of the objects that a run has written, and that a vector search does not find."""
+        return set()
 
     def still_old(self):
         objects = self.client.data_object.iterate(self.name)
@@ -131,6 +138,10 @@ class Update(WriteOfMatches):
         if result.failed:
             raise ReportedFailureError(f"{len(result.failed)} updates failed")
 
+    def missed_by_search(self):
+        self.client.schema.repair_index(self.name)  # an update checks no index
+        return missed_by_search(self.client, self.name)
+
 
 class Delete(WriteOfMatches):
     is_exact = False
@@ -160,6 +171,10 @@ class ImportThatSkips(Job):
         result = client.batch.import_objects(rows, self.name, if_exists="skip", progress=False)
         if result.failed:
             raise ReportedFailureError(f"{len(result.failed)} rows failed")
+
+    def missed_by_search(self):
+        self.client.schema.repair_index(self.name)  # a small import does not check the rows that it skips
+        return missed_by_search(self.client, self.name)
 
     def missed(self, _result):
         return self.size + self.added - len([*self.client.data_object.iterate(self.name)])
@@ -251,10 +266,12 @@ class Migration(Job):
         for name in self.own_classes():
             self.client.schema.delete_class(name)
         self.create()
+        self.is_finished = False
 
     def apply(self, client, **options):
         wanted = {"class": self.name, "properties": [prop("number", "number")]}
         client.schema.apply(wanted, alias=self.makes_alias, progress=False, **options)
+        self.is_finished = True
 
     def run(self, client, _url):
         self.apply(client)
@@ -275,6 +292,9 @@ class Migration(Job):
     def destroyed(self):
         kept = {number for name in self.own_classes() for number in self.numbers_in(name)}
         return len(set(self.numbers) - kept)
+
+    def missed_by_search(self):
+        return missed_by_search(self.client, self.name) if self.is_finished else set()
 
 
 class SwitchToAlias(Migration):

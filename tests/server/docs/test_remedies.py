@@ -144,6 +144,7 @@ def test_a_backup_with_a_new_id_succeeds_after_a_restart_during_a_backup():
         client.schema.delete_class("Article")
         client.backup.restore("second", "filesystem", wait_for_completion=True)
         assert stored_uuids(client, "Article") == {uuid}
+        client.schema.repair_index("Article")  # a killed server can lose the last vectors of an index
         assert_searchable(client, "Article")
 
 
