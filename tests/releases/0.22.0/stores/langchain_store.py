@@ -1,0 +1,163 @@
+"""A vector store for LangChain. docs/recipes/langchain-and-haystack.md explains it."""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Any, Self, cast
+from uuid import uuid4
+
+from langchain_core.documents import Document
+from langchain_core.embeddings import Embeddings
+from langchain_core.vectorstores import VectorStore
+from store_records import Record, Records, Where, has_id, metadata_copy
+
+from weaviate import Client
+from weaviate.classes import all_of
+
+Filter = Mapping[str, object]
+"""Each key has a value, or operators of metadata.py: `{"lang": "en", "page": {"LessThan": 5}}`. All must match."""
+
+
+class TypedVectorStore(VectorStore):
+    """Documents in one class, which is created if it is missing.
+
+    Searches take `filter`. With `alpha`, a search by a text is hybrid: 0 uses only the keywords, and 1 only the vector.
+    The base class provides the methods for asyncio, which run the blocking ones in a thread.
+    """
+
+    def __init__(self, client: Client, class_name: str, embedding: Embeddings) -> None:
+        self._records = Records(client, class_name)
+        self._embedding = embedding
+
+    @property
+    def embeddings(self) -> Embeddings:
+        return self._embedding
+
+    @classmethod
+    def from_texts(
+        cls,
+        texts: list[str],
+        embedding: Embeddings,
+        metadatas: list[dict[str, Any]] | None = None,
+        *,
+        ids: list[str] | None = None,
+        **kwargs: Any,
+    ) -> Self:
+        """Create a store, and add texts. Pass `client` and `class_name` as keywords."""
+        store = cls(embedding=embedding, **kwargs)
+        store.add_texts(texts, metadatas, ids=ids)
+        return store
+
+    # Write and delete
+
+    def add_documents(self, documents: list[Document], **kwargs: Any) -> list[str]:
+        """Store or replace documents, and return their ids. `ids` takes the place of the documents' own ids."""
+        _refuse_others(kwargs, "ids", "batch_size")  # LangChain's `index` passes a size, but the client finds its own
+        documents = list(documents)
+        ids = _ids(documents, kwargs.get("ids"))
+        if not documents:
+            return []
+        for document_id, document in zip(ids, documents, strict=True):
+            metadata_copy(document_id, document.metadata)  # raise before the embeddings are paid for
+        vectors = self._embedding.embed_documents([document.page_content for document in documents])
+        self._records.write(
+            [
+                Record(document_id, document.page_content, document.metadata, vector)
+                for document_id, document, vector in zip(ids, documents, vectors, strict=True)
+            ]
+        )
+        return ids
+
+    def add_texts(
+        self,
+        texts: Iterable[str],
+        metadatas: list[dict[str, Any]] | None = None,
+        *,
+        ids: list[str] | None = None,
+        **kwargs: Any,
+    ) -> list[str]:
+        """Store texts as `add_documents` does. The base class would drop those for which `ids` is too short."""
+        texts = list(texts)
+        pairs = zip(texts, metadatas or [{} for _ in texts], strict=True)
+        return self.add_documents([Document(text, metadata=each) for text, each in pairs], ids=ids, **kwargs)
+
+    def delete(self, ids: list[str] | None = None, **kwargs: Any) -> bool:
+        """Delete the documents with these ids, or those that match `filter`. With both, a document must match both."""
+        _refuse_others(kwargs, "filter")
+        where = all_of([None if ids is None else has_id(ids), self._where(kwargs.get("filter"))])
+        if where is None:
+            raise ValueError("delete needs ids or a filter. To delete all, delete the class and create a new store")
+        self._records.delete(where)
+        return True
+
+    # Read
+
+    def get_by_ids(self, ids: Sequence[str], /) -> list[Document]:
+        """Return the documents in the order of their ids, without those that don't exist."""
+        found = {record.id: record for record in self._records.find(has_id(ids))}
+        return [_document(found[each]) for each in dict.fromkeys(map(str, ids)) if each in found]
+
+    def similarity_search(self, query: str, k: int = 4, **kwargs: Any) -> list[Document]:
+        return [document for document, _ in self.similarity_search_with_score(query, k, **kwargs)]
+
+    def similarity_search_with_score(self, query: str, k: int = 4, **kwargs: Any) -> list[tuple[Document, float]]:
+        """Return documents with their cosine similarities, or with their hybrid scores. Higher is better."""
+        _refuse_others(kwargs, "filter", "alpha")
+        where = self._where(kwargs.get("filter"))
+        vector = self._embedding.embed_query(query)
+        alpha: float | None = kwargs.get("alpha")
+        if alpha is None:
+            hits = self._records.vector_search(vector, where, k)
+        else:
+            hits = self._records.hybrid_search(query, vector, alpha, where, k)
+        return [(_document(record), score) for record, score in hits]
+
+    def similarity_search_by_vector(self, embedding: list[float], k: int = 4, **kwargs: Any) -> list[Document]:
+        _refuse_others(kwargs, "filter")
+        hits = self._records.vector_search(embedding, self._where(kwargs.get("filter")), k)
+        return [_document(record) for record, _ in hits]
+
+    def _select_relevance_score_fn(self) -> Callable[[float], float]:
+        # LangChain wants a relevance from 0 to 1. A cosine similarity can be negative, or a rounding error above 1.
+        return lambda score: min(max(score, 0.0), 1.0)
+
+    # Filters
+
+    def _where(self, filter: Filter | None) -> Where | None:
+        """Return the filter of the client, or None if there is no key."""
+        return all_of([each for key, wanted in (filter or {}).items() for each in self._conditions(key, wanted)])
+
+    def _conditions(self, key: str, wanted: object) -> list[Where]:
+        if key in ("$and", "$or", "$not"):  # other stores have these, and as keys they would match nothing
+            raise ValueError(f"this store has no {key}: all keys must match, and ContainsAny takes several values")
+        comparisons = cast("Mapping[str, object]", wanted) if isinstance(wanted, Mapping) else {"Equal": wanted}
+        if not comparisons:
+            raise ValueError(f"the filter for the key {key!r} is empty: give a value, or an operator such as LessThan")
+        return [self._comparison(key, operator, value) for operator, value in comparisons.items()]
+
+    def _comparison(self, key: str, operator: str, value: object) -> Where:
+        if value is None and operator == "Equal":
+            return ~self._records.has_key(key)
+        if value is None and operator == "NotEqual":
+            return self._records.has_key(key)
+        return self._records.has_value(key, operator, value)
+
+
+def _refuse_others(arguments: Mapping[str, object], *known: str) -> None:
+    """LangChain's signatures take any keyword. Ignoring one, such as `filters` or `tenant`, would change the result."""
+    if unknown := sorted(arguments.keys() - known):
+        raise TypeError(f"unknown argument {unknown[0]!r}: this method of the store takes {' and '.join(known)}")
+
+
+def _ids(documents: list[Document], given: Sequence[object] | None) -> list[str]:
+    """Return an id for each document: the given one, or its own, or a random one."""
+    if given is None:
+        given = [None] * len(documents)
+    if isinstance(given, str) or len(given) != len(documents):
+        raise ValueError(f"ids must be a list with one id for each of the {len(documents)} documents: {given!r:.80}")
+    return [
+        (document.id or str(uuid4())) if each in (None, "") else str(each)
+        for each, document in zip(given, documents, strict=True)
+    ]
+
+
+def _document(record: Record) -> Document:
+    return Document(id=record.id, page_content=record.text or "", metadata=record.metadata)
