@@ -48,7 +48,7 @@ def test_mypy_reads_no_http_library_and_no_optional_package_that_is_used_only_in
 
 def test_mypy_reads_only_the_entrances_of_the_extras(modules: set[str]) -> None:
     folders = Counter(module.split(".")[1] for module in modules if module.startswith("weaviate."))
-    extras = ("cli", "display", "embedded", "files", "gateway", "local", "migration", "ray")
+    extras = ("cli", "display", "embedded", "files", "frameworks", "gateway", "local", "migration", "ray")
 
     assert folders["local"] > 0
     assert sum(folders[extra] for extra in extras) <= 50

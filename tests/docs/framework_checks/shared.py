@@ -1,4 +1,4 @@
-"""What the checks of both stores share. STORE_URL names the server. All metadata here is model-written."""
+"""What the checks of the stores share. STORE_URL names the server. All metadata here is model-written."""
 
 import os
 from contextlib import contextmanager
