@@ -33,9 +33,12 @@ def optional_package(name: str, user: str = "this", extra: str = "") -> Any:
     """Import and return an optional package or module. If it is missing, raise `ImportError` with an install command.
 
     `user` names the feature that needs the package, for the error message. `extra` is the extra to recommend for a
-    package that is not in `_EXTRAS`.
+    package that is not in `_EXTRAS`. If a file of the program hides the package of a module, the error names that file.
     """
     package = name.partition(".")[0]
+    # Before the import, which would run that file.
+    if package != name and (file := _single_file(package)):
+        raise ImportError(f"{user} needs the package {package}, but the file {file} hides it: rename that file")
     try:
         import_module(package)
         return import_module(name)
@@ -43,6 +46,17 @@ def optional_package(name: str, user: str = "this", extra: str = "") -> Any:
         extra = _EXTRAS.get(package, extra)
         command = install_command(extra) if extra else f"pip install {package}"
         raise ImportError(f"{user} needs the package {package}: {command}") from error
+
+
+def _single_file(name: str) -> str | None:
+    """Return the file that `import name` finds, if that is a module and no package."""
+    try:
+        spec = find_spec(name)
+    except (ImportError, ValueError):  # an import hook refuses the name, or a test has put a mock in its place
+        return None
+    if spec is None or not spec.has_location or spec.submodule_search_locations is not None:
+        return None
+    return spec.origin
 
 
 def lazy_name(package: str, modules: Mapping[str, Sequence[str]], name: str) -> Any:
