@@ -1,0 +1,30 @@
+"""The stores for frameworks keep their names, and the stored form of the copies that users made of a release."""
+
+import pytest
+
+from tests.docs import framework_stores
+from tests.releases.releases import HERE, lost_names, releases_with
+from tests.support.paths import ROOT
+from tests.support.tools import environment, run_python
+
+pytestmark = pytest.mark.tools
+
+
+@framework_stores.on_each_back_end
+@pytest.mark.parametrize("release", releases_with("stores/store_records.py"), ids=lambda release: release.version)
+def test_its_copies_and_the_package_open_the_same_classes(request, settings, release, tmp_path):
+    copies = release.restore(tmp_path / "release") / "stores"
+    url = framework_stores.url_of(request, settings)
+
+    assert framework_stores.run_checks(HERE / "check_store_copies.py", tmp_path, url, copies) == "9 passed"
+
+
+@pytest.mark.each_commit
+def test_the_stores_have_their_recorded_names():
+    program = "from tests.releases.public_names import store_names; print(*store_names(), sep='\\n')"
+    recorded = (HERE / "store_names.txt").read_text().splitlines()
+
+    found = run_python("-c", program, cwd=ROOT, env=environment(framework_stores.with_frameworks()), check=True)
+
+    assert lost_names(recorded, found.stdout.splitlines()) == {}
+    assert found.stdout.splitlines() == recorded, "add the new names to store_names.txt"
