@@ -23,9 +23,9 @@ def build(folder, repository, arguments, *, on_index=False):
     """Build a copy of the project that has this address and almost no code. Return the metadata of its wheel."""
     for name in ("beside", "docs", "examples", "scripts"):
         copy_sources(ROOT / name, folder / name)
-    (folder / "weaviate").mkdir()
+    (folder / "weaviate" / "frameworks").mkdir(parents=True)
     texts = ("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "LICENSE", "NOTICE")
-    for name in ("pyproject.toml", "weaviate/__init__.py", *texts):
+    for name in ("pyproject.toml", "weaviate/__init__.py", "weaviate/frameworks/_metadata.py", *texts):
         shutil.copy(ROOT / name, folder / name)
     settings = (ROOT / "weaviate" / "version.py").read_text("utf-8")
     settings = re.sub(r"(?m)^REPOSITORY = .*", f"REPOSITORY = {repository!r}", settings)

@@ -21,6 +21,7 @@ from tests.support.paths import ROOT, copy_sources
 pytestmark = pytest.mark.tools
 
 SOURCE_FOLDERS = ("beside", "codegen", "docs", "examples", "generated", "scripts", "weaviate")
+LINKED_EXAMPLE = "examples/loader_metadata/metadata.py"
 PINS = ROOT / "scripts" / "requirements"
 
 
@@ -57,6 +58,7 @@ def git_url(tmp_path_factory):
     for path in ROOT.iterdir():
         if path.is_file() and path.name != ".git":
             shutil.copy(path, folder)
+    folder.joinpath(LINKED_EXAMPLE).write_text(str((ROOT / LINKED_EXAMPLE).readlink()))  # as git on Windows does
     author = ("-c", "user.name=Test", "-c", "user.email=test@example.com")
     run("git", "init", cwd=folder)
     run("git", "add", ".", cwd=folder)
@@ -104,6 +106,13 @@ def test_the_examples_are_unpacked_and_run_as_the_installed_manual_says(installa
     assert "rows stored, 0 failed" in printed
     examples = run("git", "ls-files", "examples", cwd=ROOT).splitlines()
     assert [name for name in examples if not (tmp_path / name).is_file()] == []
+
+
+def test_the_example_for_metadata_is_the_module_that_the_stores_use(installation):
+    with zipfile.ZipFile(installation.manual / "examples.zip") as archive:
+        example = archive.read(LINKED_EXAMPLE)
+
+    assert example == (installation.packages / installation.name / "frameworks" / "_metadata.py").read_bytes()
 
 
 def test_each_link_leads_to_an_installed_file_and_its_section(installation):
