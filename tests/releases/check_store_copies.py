@@ -145,4 +145,6 @@ def test_the_notes_find_the_keys_that_a_copy_wrote_after_the_class_was_recreated
     assert run_the_notes("damaged_keys", client, class_name) == ["source"]
     with pytest.raises(ValueError, match="load the documents into a new class"):
         store.delete(filter=FILES[0])
+    with pytest.raises(ValueError, match="load the documents into a new class"):
+        store.add_texts(["salt"], FILES[:1])
     assert [each.metadata for each in store.get_by_ids(["a", "b"])] == FILES
