@@ -264,13 +264,12 @@ class Run:
             return False
         return number in states
 
-    def missed(self, *, may_have_cut_writes):
-        """Return the uuids that a search misses on some node. The client checks no replica, and no other's write."""
+    def missed(self):
+        """Return the uuids that a search misses on some node, after the repair that a killed node needs."""
         missed = set()
         for url in self.cluster.urls:
             with weaviate.Client(url) as client:
-                if may_have_cut_writes or self.factor > 1:
-                    client.schema.repair_index(self.name)
+                client.schema.repair_index(self.name)
                 missed |= missed_by_search(client, self.name)
         return missed
 
@@ -293,7 +292,7 @@ class Run:
         """Check a migration that can't go on. Its copy and its checkpoint may stay."""
         is_locked = not self.is_usable(error)
         wrong = self.wrong(type_of_words=str)
-        missed = self.missed(may_have_cut_writes=True)
+        missed = self.missed()
         self.clear()
         outcome = f"stop ({cause_of(error)})"
         if wrong or missed or is_locked:
@@ -305,7 +304,7 @@ class Run:
     def outcome_of_end(self, errors, *, is_locked):
         """Check a migration that should be finished."""
         wrong = () if errors[-1] else self.wrong()
-        missed = () if errors[-1] else self.missed(may_have_cut_writes=self.writer != "before")
+        missed = () if errors[-1] else self.missed()
         classes = self.clear()
         outcome = f"error ({cause_of(errors[0])})" if errors[0] else "success"
         if wrong or missed or errors[-1] or classes != 1 or is_locked:
