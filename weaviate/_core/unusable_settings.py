@@ -35,7 +35,9 @@ ASYNC_RANGES: dict[str, tuple[int, int | None]] = {
 https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index_async_replication.go
 """
 
-_LAST_KNOWN = (1, 40)
+_LAST_KNOWN = (1, 41)
+"""Source after 1.40 has the same five distances, and its parser of a flat index still takes any text."""
+
 _FIRST_WITH_DICTIONARIES = (1, 34, 1)
 
 
