@@ -80,3 +80,11 @@ def test_asyncio_overwrites_nothing():
 def test_an_update_names_the_right_keyword_too(books, keyword, meant):
     with pytest.raises(TypeError, match=f"update_objects has no argument '{keyword}', did you mean '{meant}'"):
         books.client.batch.update_objects("Book", ROWS, **{keyword: "key"})
+
+
+@pytest.mark.parametrize(
+    ("keyword", "advice"), [("consistency_level", ": set it with client.batch.configure"), ("options", "$")]
+)
+def test_an_update_does_not_suggest_the_keyword_that_it_refuses(books, keyword, advice):
+    with pytest.raises(TypeError, match=f"update_objects has no argument '{keyword}'{advice}"):
+        books.client.batch.update_objects("Book", ROWS, **{keyword: "ALL"})
