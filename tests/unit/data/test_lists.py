@@ -6,8 +6,10 @@ import uuid
 import httpx
 import pytest
 
-from tests.support.definitions import ids
-from tests.support.stand_ins import UUID, client_by, client_of
+import weaviate
+from tests.support.cluster import CLASS, ClusterNode
+from tests.support.definitions import ids, typed
+from tests.support.stand_ins import URL, UUID, client_by, client_of
 from weaviate import ConsistencyLevel
 from weaviate.exceptions import ResponseCannotBeDecodedException, UnexpectedStatusCodeException
 
@@ -72,6 +74,31 @@ def test_wrong_arguments_of_a_page_are_refused_before_a_request(arguments, error
     with pytest.raises(error, match=message):
         client.data_object.get(**arguments)
     assert server.lines == []
+
+
+@pytest.mark.parametrize(
+    ("arguments", "numbers"),
+    [
+        ({"limit": 2}, [0, 1]),
+        ({"limit": 2, "offset": 3}, [3, 4]),
+        ({"limit": 2, "after": IDS[1]}, [2, 3]),
+        ({"limit": 2, "offset": 1, "sort": {"properties": "n", "order_asc": False}}, [5, 4]),
+        ({"offset": len(IDS)}, []),
+    ],
+    ids=["limit", "offset", "after", "sort", "the end"],
+)
+def test_a_key_for_one_tenant_gets_the_same_page_as_any_other_key(arguments, numbers):
+    node = ClusterNode(tenant="anna")
+    client = weaviate.Client(URL, transport=node)
+    client.schema.create_class({"class": CLASS, "properties": typed(n="int"), "multiTenancyConfig": {"enabled": True}})
+    client.schema.add_class_tenants(CLASS, ["anna"])
+    for number, each in enumerate(IDS):
+        node.own.put(each, {"n": number}, [1.0, 0.0])
+
+    for node.key in None, "own":
+        page = client.data_object.get(class_name=CLASS, tenant="anna", **arguments)
+
+        assert [each["properties"]["n"] for each in page["objects"]] == numbers
 
 
 def test_a_class_that_does_not_exist_has_no_page():

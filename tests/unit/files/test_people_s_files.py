@@ -240,6 +240,19 @@ def test_references_are_uuids_or_lists(client, stored):
     assert [item["sequel"][0]["beacon"] for item in rows] == [f"weaviate://localhost/Book/{ID}"] * 2
 
 
+def test_a_beacon_keeps_its_class_although_another_target_has_a_part_of_that_name(client, stored):
+    classes = ["Author", "AuthorGroup", "CoAuthor"]
+    review = {"class": "Review", "properties": [{"name": "by", "dataType": classes}]}
+    client.schema.create({"classes": [*({"class": name} for name in classes), review]})
+    for name in classes:
+        client.data_object.create({}, name, ID)
+    beacons = [f"weaviate://localhost/{name}/{ID}" for name in classes]
+
+    rows = stored("a.csv", "by\n" + "\n".join(beacons), "Review")
+
+    assert sorted(row["by"][0]["beacon"] for row in rows) == sorted(beacons)
+
+
 def test_names_of_columns_become_names_of_properties(stored, caplog):
     rows = stored("a.csv", "Show Number,First-Name,Prénom,URL path,Price (EUR)\n1,Ann,Zoë,/a,5\n", "Show")
 

@@ -85,6 +85,11 @@ def test_a_variable_without_a_value_takes_its_default(values):
     assert sent_for(f"query ($x: Any! = {WRITTEN}) {get('where: $x')}", values) == printed(get(f"where: {WRITTEN}"))
 
 
+@pytest.mark.parametrize(("value", "text"), [(False, "false"), (0, "0"), ("", '""'), ([], "[]")])
+def test_a_false_or_empty_value_does_not_take_the_default(value, text):
+    assert sent_for(f"query ($x: Any = 1) {get('new: $x')}", {"x": value}) == printed(get(f"new: {text}"))
+
+
 def test_each_operation_has_its_own_variables_and_fragments():
     query = """
         query A($x: Any = ONE) { Get { ...Level } }
