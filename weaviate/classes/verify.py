@@ -46,7 +46,7 @@ class Verifier:
         return client.schema._run_flow(self._compare(client._connection))
 
     def _compare(self, connection: BaseConnection) -> Flow[list[str]]:
-        from weaviate._server.catalog import read_schema, with_aliases
+        from weaviate._server.catalog import is_class_hidden, read_schema, with_aliases
         from weaviate.classes.missing_values import MissingValues
 
         schema = yield from read_schema()
@@ -54,10 +54,13 @@ class Verifier:
         schema = yield from with_aliases(schema, names)
         lines = differences(schema, self._models)
         stored = {item.get("class"): item for item in schema["classes"]}
+        may_look_up = not connection.apis.peer.expects_fixed_requests
         for name, model in zip(names, self._models, strict=True):
             if name in stored:
                 paths = required_paths(list(properties_of(model).values()))
                 lines += yield from MissingValues(stored[name], paths).describe(connection, name)
+            elif may_look_up and (line := _missing(name)) in lines and (yield from is_class_hidden(name)):
+                lines[lines.index(line)] = f"{line}, or the key may not read it"
         return lines
 
 
@@ -74,10 +77,14 @@ def differences(schema: Mapping[str, Any], models: Iterable[type[Model]]) -> lis
     return [line for model in models for line in _of_class(model, by_name.get(model.__collection__))]
 
 
+def _missing(name: str) -> str:
+    return f"{name} is not on the server"
+
+
 def _of_class(model: type[Model], definition: JsonObject | None) -> list[str]:
     name = model.__collection__
     if definition is None:
-        return [f"{name} is not on the server"]
+        return [_missing(name)]
     lines = _of_properties(model, definition, name)
     if has_tenants(definition) != model.__multi_tenant__:
         lines.append(f"{name} is {'' if has_tenants(definition) else 'not '}multi-tenant on the server")
