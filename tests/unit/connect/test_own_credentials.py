@@ -245,6 +245,31 @@ def test_an_entry_of_the_cache_is_not_found_by_another_key_or_by_another_unknown
         assert [catalog.recall(key).is_current for key in ("Secret", "Public")] == [True, False]
 
 
+def test_users_keep_one_copy_of_a_class_only_if_each_has_read_the_same():
+    def read(user):
+        connection = client.with_options(headers={"X-User": user})._connection
+        return connection.run(Catalog.of(connection).recent_class("Note"))
+
+    with weaviate.Client(":memory:") as client:
+        client.schema.create_class({"class": "Note", "properties": [prop("title", "text")]})
+        first = read("ann")
+        assert read("ben") is first
+
+        client.schema.property.create("Note", prop("text", "text"))
+        assert [len(each["properties"]) for each in (first, read("ben"))] == [1, 2]
+
+
+def test_a_class_with_another_order_of_vectors_is_not_the_same():
+    with weaviate.Client(":memory:") as client:
+        connection = client._connection
+        for names in ["title", "body"], ["body", "title"]:
+            vectors = {name: {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"} for name in names}
+            client.schema.create_class({"class": "Note", "vectorConfig": vectors})
+
+            assert list(connection.run(Catalog.of(connection).recent_class("Note"))["vectorConfig"]) == names
+            client.schema.delete_class("Note")
+
+
 def test_a_copy_with_a_function_does_not_share_the_cache_of_a_client_without_credentials():
     client = Roles().client(None)
     client.query.get("Public", ["title"]).do()
