@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate_codegen.errors import CodegenError
-from weaviate_codegen.graphql.document import with_unseen
+from weaviate_codegen.graphql.document import enum_values, is_input, parent, with_unseen, with_values
 from weaviate_codegen.installed import newest_snapshot
 from weaviate_codegen.rest import openapi
 from weaviate_codegen.rest.openapi import operations, resolve
@@ -106,13 +106,21 @@ def _markdown(title: str, changes: Iterable[Change]) -> str:
 def diff_facts(old: Mapping[str, str], new: Mapping[str, str]) -> list[Change]:
     """Return the changes between two descriptions of query types or of messages."""
     changes = [Change(f"`{path}`", "removed", breaks=True) for path in old.keys() - new.keys()]
-    changes += [Change(f"`{path}`", f"added: `{new[path]}`") for path in new.keys() - old.keys()]
-    changes += [
-        Change(f"`{path}`", f"changed from `{old[path]}` to `{new[path]}`", breaks=True)
-        for path in old.keys() & new.keys()
-        if old[path] != new[path]
-    ]
+    for path, type_ in new.items():
+        if path not in old:
+            has_new_parent = parent(path) in new and parent(path) not in old
+            breaks = type_.endswith("!") and is_input(path) and not has_new_parent
+            changes.append(Change(f"`{path}`", f"added: `{type_}`", breaks))
+        elif old[path] != type_:
+            breaks = not _is_compatible(path, old[path], type_)
+            changes.append(Change(f"`{path}`", f"changed from `{old[path]}` to `{type_}`", breaks))
     return sorted(changes)
+
+
+def _is_compatible(path: str, old: str, new: str) -> bool:
+    """Return True if a query type has only gained enum values, or is now an optional input or a non-null result."""
+    widened = with_values(old, enum_values(old) + enum_values(new))
+    return new in {widened, widened.removesuffix("!") if is_input(path) else f"{widened}!"}
 
 
 def diff(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[Change]:
@@ -145,7 +153,9 @@ def _operation(
     for status in before.keys() - after.keys():
         yield Change(place, f"response {status} removed", breaks=status.startswith("2"))
     for status in after.keys() - before.keys():
-        yield Change(place, f"response {status} added: {type_name(_content(after[status]))}")
+        # The client raises an error for a status of success that it does not know.
+        text = f"response {status} added: {type_name(_content(after[status]))}"
+        yield Change(place, text, breaks=status.startswith("2"))
     for status in before.keys() & after.keys():
         one, two = _content(before[status]), _content(after[status])
         yield from _schema(f"{place} response {status}", one, two, RECEIVED, breaks=status.startswith("2"))

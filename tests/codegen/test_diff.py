@@ -4,10 +4,11 @@ import json
 
 import pytest
 from weaviate_codegen import cli
-from weaviate_codegen.diff import Change, diff
+from weaviate_codegen.diff import Change, diff, diff_facts
+from weaviate_codegen.installed import newest_snapshot
 from weaviate_codegen.rest.openapi import canonical
 
-from tests.codegen.rest.support import SNAPSHOTS, VERSIONS, operation, snapshot, swagger
+from tests.codegen.rest.support import SHIPPED, SNAPSHOTS, VERSIONS, operation, snapshot, swagger
 
 THING = {"$ref": "#/definitions/Thing"}
 STRING = {"type": "string"}
@@ -44,7 +45,12 @@ def get(*parameters, **values):
     )
 
 
+def answers(*statuses):
+    return get(responses={status: {"description": ""} for status in statuses})
+
+
 GET = "`GET /things`"
+ERROR = {"$ref": "#/definitions/ErrorResponse"}
 NO_OPERATION = swagger({}, {"Thing": {"type": "object", "properties": {}}})
 ANSWERS = {"responses": {"200": {"description": ""}, "404": {"description": "", "schema": THING}}}
 
@@ -88,6 +94,10 @@ CHANGES = [
     (get(body()), get(body(STRING)), f"{GET} request body", "type changed from `Thing` to string", True),
     (get(), get(**ANSWERS), GET, "response 404 added: `Thing`", False),
     (get(**ANSWERS), get(), GET, "response 404 removed", False),
+    (answers("200"), answers("200", "202"), GET, "response 202 added: nothing", True),
+    (answers("200", "204"), answers("200"), GET, "response 204 removed", True),
+    (sent(), sent(properties={"a": STRING}), "`Thing.a`", "property added: string", False),
+    (get(query("a", enum=["x"])), get(query("a")), f"{GET} query parameter `a`", "any value is allowed now", False),
     (get(), get(schema=THING), f"{GET} response 200", "type changed from nothing to `Thing`", True),
     (
         get(**ANSWERS),
@@ -223,6 +233,79 @@ def test_one_change(old, new, place, text, breaks):
     assert diff(canonical(old), canonical(new)) == [Change(place, text, breaks=breaks)]
 
 
+@pytest.mark.parametrize(
+    ("use", "old", "new", "text", "breaks"),
+    [
+        (sent, {"type": "object"}, STRING, "type changed from anything to string", True),
+        (received, STRING, STRING | {"enum": ["x"]}, "only these values are allowed now: `x`", False),
+        (
+            sent,
+            {"additionalProperties": STRING},
+            {"additionalProperties": True},
+            "type changed from map of string to map",
+            True,
+        ),
+        (sent, {"additionalProperties": True}, {"properties": {}}, "type changed from map to object", True),
+        (received, {"allOf": [THING]}, {"allOf": [ERROR]}, "type changed from `Thing` to `ErrorResponse`", True),
+        (
+            received,
+            {"allOf": [THING, {"properties": {}}]},
+            {"allOf": [THING, ERROR]},
+            "type changed from `Thing` & object to `Thing` & `ErrorResponse` & object",
+            True,
+        ),
+    ],
+)
+def test_a_property_changes_its_type(use, old, new, text, breaks):
+    old, new = (canonical(use(properties={"a": schema})) for schema in (old, new))
+
+    assert diff(old, new) == [Change("`Thing.a`", text, breaks)]
+
+
+@pytest.mark.parametrize(("use", "was", "now"), [(sent, [], ["a"]), (received, ["a"], [])])
+def test_a_model_has_the_direction_of_those_that_used_it(use, was, now):
+    def document(required, *, is_used):
+        found = use(allOf=[{"$ref": "#/definitions/Base"}] if is_used else [ERROR])
+        found["definitions"]["Base"] = {"properties": {"a": STRING}, "required": required}
+        return canonical(found)
+
+    changes = diff(document(was, is_used=True), document(now, is_used=False))
+
+    assert [change.breaks for change in changes if change.place == "`Base.a`"] == [True]
+
+
+@pytest.mark.parametrize(
+    ("path", "old", "new", "breaks"),
+    [
+        ("Get.autocut", "Int", None, True),
+        ("Get.autocut", "Int", "Boolean", True),
+        ("Get.ef", None, "Int", False),
+        ("Get.ef", None, "Int!", True),
+        ("Get.bm25.language", None, "String!", True),
+        ("_additional.shard", None, "String!", False),
+        ("Get.bm25.query", "String", "String!", True),
+        ("Get.bm25.query", "String!", "String", False),
+        ("_additional.id", "String", "String!", False),
+        ("_additional.id", "String!", "String", True),
+        ("Get.sort.order", "<asc|desc>", "<asc|desc|random>", False),
+        ("Get.sort.order", "<asc|desc>", "<asc|random>", True),
+        ("SearchRequest.limit", "30 uint32", None, True),
+        ("SearchRequest.limit", "30 uint32", "90 uint32", True),
+    ],
+)
+def test_one_change_of_query_types_or_messages(path, old, new, breaks):
+    text = "removed" if new is None else f"added: `{new}`" if old is None else f"changed from `{old}` to `{new}`"
+    before, after = ({"Get.bm25": "{}"} | ({path: type_} if type_ else {}) for type_ in (old, new))
+
+    assert diff_facts(before, after) == [Change(f"`{path}`", text, breaks)]
+
+
+def test_a_required_key_of_a_new_argument_breaks_nothing():
+    changes = diff_facts({}, {"Get.ask": "{}", "Get.ask.question": "String!"})
+
+    assert [change.breaks for change in changes] == [False, False]
+
+
 def test_what_an_inline_part_holds_is_compared():
     def combined(name):
         parts = [{"$ref": "#/definitions/ErrorResponse"}, {"properties": {name: STRING}}]
@@ -269,7 +352,46 @@ def test_additions_alone_give_status_0(tmp_path, capsys):
 
     assert command(old, new) == 0
 
-    assert "Breaking" not in capsys.readouterr().out
+    output = capsys.readouterr().out
+    assert "Breaking" not in output
+    assert "Nothing changed" not in output
+
+
+def test_a_removal_alone_gives_status_1(tmp_path, capsys):
+    document = snapshot(SHIPPED)
+    del document["paths"]["/meta"]
+    (tmp_path / "new.json").write_text(json.dumps(document), encoding="utf-8")
+
+    assert command(tmp_path / "new.json") == 1
+
+    lines = capsys.readouterr().out.splitlines()
+    assert lines[2:] == ["## Breaking changes (1)", "", "- `GET /meta`: operation removed: `meta.get`"]
+
+
+@pytest.mark.parametrize(("api", "path", "status"), [("graphql", "Get.nearText", 0), ("messages", "Search", 1)])
+def test_what_only_modules_add_does_not_count_as_removed(api, path, status, tmp_path):
+    document = json.loads(newest_snapshot(api).read_text(encoding="utf-8"))
+    del document["facts"][path]
+    (tmp_path / "new.json").write_text(json.dumps(document), encoding="utf-8")
+
+    assert command(tmp_path / "new.json") == status
+
+
+@pytest.mark.parametrize("sources", [1, 2])
+def test_a_server_gets_the_key_and_may_have_what_a_correction_adds(sources, monkeypatch, capsys):
+    def fetch_json(url, access):
+        assert (url, access.headers) == ("http://localhost:8080/v1/swagger.json", (("Authorization", "Bearer k"),))
+        return swagger(definitions={"ErrorResponse": {"properties": {"code": {"type": "integer"}}}})
+
+    monkeypatch.setattr("weaviate_codegen.rest.openapi.fetch_json", fetch_json)
+    monkeypatch.setenv("KEY", "k")
+
+    command("--api-key-env", "KEY", *["http://localhost:8080"] * sources)
+
+    old = snapshot(SHIPPED)["info"]["version"] if sources == 1 else "1.37.0"
+    output = capsys.readouterr().out
+    assert output.startswith(f"# Weaviate REST API: {old} -> 1.37.0\n")
+    assert ("Nothing changed." in output) == (sources == 2)
 
 
 def test_a_canonical_document_is_compared_with_a_servers_own(tmp_path, capsys):
@@ -320,6 +442,10 @@ def test_query_types_are_compared(capsys):
     breaking, others = capsys.readouterr().out.split("## Other")
     assert "- `Get.nearVector.vector`: changed from `[Float]!` to `scalar`" in breaking
     assert "- `Get.hybrid.maxVectorDistance`: added: `Float`" in others
+
+
+def test_new_operators_break_nothing():
+    assert command(SNAPSHOTS / "graphql-1.30.json", SNAPSHOTS / "graphql-1.39.json") == 0
 
 
 def test_descriptions_of_different_apis_are_refused(capsys):

@@ -294,12 +294,17 @@ class Tree:
 
     def inputs(self) -> list[str]:
         """Return the paths of all arguments and of everything below them."""
-        return [path for path in self.facts if "(" in path or path.split(".")[0] in _ROOTS_OF_ARGUMENTS - {path}]
+        return [path for path in self.facts if is_input(path)]
 
     def is_conditional(self, path: str) -> bool:
         """Return True if only some classes or servers have this path or one above it."""
         fact = self.facts.get(path)
         return bool(path) and ((fact is not None and fact.condition is not None) or self.is_conditional(parent(path)))
+
+
+def is_input(path: str) -> bool:
+    """Return True if the path is an argument, or below one."""
+    return "(" in path or path.partition(".")[0] in _ROOTS_OF_ARGUMENTS - {path}
 
 
 def parent(path: str) -> str:
