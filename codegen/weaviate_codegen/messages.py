@@ -20,13 +20,14 @@ import sys
 import tempfile
 from dataclasses import dataclass, field
 from importlib import import_module
+from keyword import iskeyword
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.version import install_command
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.official_client import descriptors_in, is_official_client
-from weaviate_codegen.output import braces, constant, header, strings, table
+from weaviate_codegen.output import base_for_keywords, braces, constant, header, strings, table
 from weaviate_codegen.source import read_json
 
 if TYPE_CHECKING:
@@ -336,8 +337,11 @@ def _types_module(tables: Tables) -> str:
         lines = [line(f'"{value}",', f"{name}.{value}") for value in values]
         parts.append("\n".join([f"{name}: TypeAlias = Literal[", *lines, "]", ""]))
     for name, fields in tables.messages.items():
-        lines = [line(f"{key}: {_annotation(kind)}", f"{name}.{key}") for key, kind in fields.items()]
-        parts.append("\n".join(["", f"class {name}(TypedDict, total=False):", *(lines or ["    pass"]), ""]))
+        keys = {key: _annotation(kind) for key, kind in fields.items()}
+        quoted = {key: json.dumps(annotation) for key, annotation in keys.items()}  # a type may be defined later
+        base, definition = base_for_keywords(name, quoted, total=False)
+        lines = [line(f"{key}: {keys[key]}", f"{name}.{key}") for key in keys if not iskeyword(key)]
+        parts.append("\n".join(["", f"{definition}class {name}({base}, total=False):", *(lines or ["    pass"]), ""]))
     return "\n".join(parts)
 
 

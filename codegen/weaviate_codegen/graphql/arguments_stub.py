@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import json
 import re
+from keyword import iskeyword
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.graphql.types_module import BUILT_IN, python_type
+from weaviate_codegen.output import base_for_keywords
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
@@ -284,8 +286,11 @@ def _bare(annotation: str) -> str:
 
 
 def _typed_dict(name: str, keys: Mapping[str, str], bases: str = "TypedDict") -> str:
-    lines = [f"    {key}: {type_}" for key, type_ in keys.items()]
-    return "\n".join([f"class {name}({bases}):{'' if lines else ' ...'}", *lines, ""])
+    base, definition = base_for_keywords(name, keys, total=True)
+    if definition:
+        bases = ", ".join([base, *(each for each in bases.split(", ") if each != "TypedDict")])
+    lines = [f"    {key}: {type_}" for key, type_ in keys.items() if not iskeyword(key)]
+    return "\n".join([f"{definition}class {name}({bases}):{'' if lines else ' ...'}", *lines, ""])
 
 
 def _literal(values: Iterable[str]) -> str:

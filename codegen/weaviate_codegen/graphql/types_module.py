@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import json
-import keyword
+from keyword import iskeyword
 from typing import TYPE_CHECKING
 
-from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.graphql.introspection import JSON
+from weaviate_codegen.output import base_for_keywords
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -72,14 +72,13 @@ def _literal(name: str, values: Iterable[str], paths: Sequence[str], tree: Tree)
 def _typed_dict(name: str, named: Named, tree: Tree) -> str:
     paths = named.members[name]
     later = frozenset(other for other in named.inputs if other >= name)
-    lines = ["", f"class {name}(TypedDict, total=False):", f'    """{_taken_by(paths)}"""', ""]
-    for field, reference in named.inputs[name].items():
-        if keyword.iskeyword(field):
-            raise CodegenError(
-                f"{paths[0]}.{field} is a Python keyword, which the class of a TypedDict cannot have as a key"
-            )
-        since = _since([fact.since for path in paths if (fact := tree.facts.get(f"{path}.{field}"))], tree)
-        lines.append(f"    {field}: {_annotation(reference, later)}{since}")
+    keys = {field: _annotation(reference, later) for field, reference in named.inputs[name].items()}
+    base, definition = base_for_keywords(name, keys, total=False)
+    lines = ["", f"{definition}class {name}({base}, total=False):", f'    """{_taken_by(paths)}"""', ""]
+    for field, annotation in keys.items():
+        if not iskeyword(field):
+            since = _since([fact.since for path in paths if (fact := tree.facts.get(f"{path}.{field}"))], tree)
+            lines.append(f"    {field}: {annotation}{since}")
     return "\n".join([*lines, ""])
 
 

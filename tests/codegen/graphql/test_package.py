@@ -219,9 +219,14 @@ def test_a_custom_scalar_that_nobody_knows_stops_the_run():
         package({"Get.colour": "scalar"})
 
 
-def test_a_key_that_python_cannot_have_stops_the_run():
-    with pytest.raises(CodegenError, match=r"Get\.a\.from is a Python keyword"):
-        package({"Get.a": "{}", "Get.a.from": "Int"})
+def test_a_key_may_be_a_python_keyword():
+    files = package({"Get.a": "{}", "Get.a.from": "Int!", "Get.a.to": "Int"})
+    scope = {"__name__": "types"}
+
+    exec(files["types.py"], scope)
+
+    assert typing.get_type_hints(scope["A"]) == {"from": int, "to": int}
+    assert scope["A"].__required_keys__ == {"from"}
 
 
 def test_a_repository_without_documents_stops_the_run(tmp_path):
