@@ -1,4 +1,4 @@
-"""The exception of this program, and JSON pointers for the place of an error."""
+"""The exceptions of this program, and JSON pointers for the place of an error."""
 
 from __future__ import annotations
 
@@ -13,6 +13,14 @@ class CodegenError(Exception):
 
     def __str__(self) -> str:
         return self.message if self.where is None else f"{self.message} (at {self.where})"
+
+
+class StatusError(CodegenError):
+    """A server has answered with another status than 200."""
+
+    def __init__(self, message: str, where: object, status: int) -> None:
+        super().__init__(message, where)
+        self.status = status
 
 
 def pointer(base: str, *keys: str | int) -> str:

@@ -18,7 +18,7 @@ import httpx2
 from weaviate._core.python_schema import is_python_schema, load_python_schema
 from weaviate._core.terminal import HEADER_HELP, read_header, read_variable
 from weaviate.version import __version__
-from weaviate_codegen.errors import CodegenError
+from weaviate_codegen.errors import CodegenError, StatusError
 
 if TYPE_CHECKING:
     import argparse
@@ -161,7 +161,7 @@ def _request(method: str, url: str, access: Access, body: bytes | None = None) -
         raise CodegenError(f"request failed: {error}", url) from error
     if response.status_code == 200:
         return content
-    raise CodegenError(_refusal(response, content), url)
+    raise StatusError(_refusal(response, content), url, response.status_code)
 
 
 def _needs_no_proxy(url: str) -> bool:
