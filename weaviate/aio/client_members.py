@@ -156,4 +156,5 @@ class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, AsyncGeneratedA
 
     async def close(self) -> None:
         """Close all connections. A client in a `with` statement does it at the end."""
+        self._end_idle_workers()
         await self._connection.close()

@@ -49,6 +49,9 @@ class BatchState(Generic[EngineT]):
     def _engine(self) -> EngineT:
         return self._blocks.engine(self._block)
 
+    def _end_idle_workers(self) -> None:
+        self._blocks.end_idle_workers()
+
     def _settings_for_copy(self) -> Callable[[BatchState[Any]], None]:
         """Return a function that copies the settings from `configure` to a new batch, as `with_options` needs.
 

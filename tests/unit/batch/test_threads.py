@@ -9,6 +9,7 @@ from contextlib import suppress
 
 import pytest
 
+import weaviate
 from tests.support.stand_ins import connection_over
 from tests.unit.batch.fault_server import FaultServer, batch_on
 from weaviate.batch import Batch
@@ -188,6 +189,38 @@ def test_a_worker_survives_unexpected_errors():
     batch.flush()
     assert batch.snapshot().stored == 1
     batch.shutdown()
+
+
+@pytest.mark.parametrize("is_copy", [False, True], ids=["client", "with_options"])
+def test_the_idle_threads_end_with_their_client(is_copy, monkeypatch):
+    monkeypatch.setattr("weaviate.batch.thread_engine.IDLE_SECONDS", 600)
+    original = weaviate.Client(":memory:")
+    client = original.with_options(timeout=30) if is_copy else original
+    before = set(threading.enumerate())
+    client.batch.configure(2, dynamic=False, num_workers=2).add_data_object({}, "Article")
+    client.batch.flush()
+    workers = [thread for thread in set(threading.enumerate()) - before if thread.name == "weaviate-batch"]
+
+    client.close()
+
+    for thread in workers:
+        thread.join(60)
+    assert [thread.is_alive() for thread in workers] == [False, False]
+
+
+@pytest.mark.filterwarnings("error")
+def test_a_closed_copy_of_a_client_still_sends_its_items_without_a_warning():
+    with weaviate.Client(":memory:") as original:
+        client = original.with_options(timeout=30)
+        client.batch.configure(2, dynamic=False, num_workers=2)
+
+        for _ in range(3):
+            client.batch.add_data_object({}, "Article")
+            client.close()
+        client.batch.flush()
+        client.close()
+
+        assert len(original.data_object.get(class_name="Article")["objects"]) == 3
 
 
 def test_the_threads_end_with_the_block():
