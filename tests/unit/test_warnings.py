@@ -77,6 +77,25 @@ def test_a_warning_without_any_line_outside_is_given_all_the_same():
     assert "Dep002" in finished.stderr
 
 
+def test_python_remembers_only_the_latest_texts_that_name_a_value():
+    program = {"warn": _Warnings.origin_ignored, "warnings": warnings}
+    code = "for value in [*range(500), 499, 400]: warnings.warn('its own'); warn('origin', value)"
+
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("default")
+        exec(code, program)
+
+    assert [each.category for each in caught] == [UserWarning, *[WeaviateWarning] * 500]
+    assert sum(key[1] is WeaviateWarning for key in program["__warningregistry__"]) == 100
+
+
+def test_a_warning_shows_only_the_start_of_a_long_value():
+    with pytest.warns(WeaviateWarning, match="origin is 'xxx") as caught:
+        _Warnings.origin_ignored("origin", "x" * 100_000)
+
+    assert len(str(caught[0].message)) < 300
+
+
 def test_importing_changes_no_filters_and_hides_no_module():
     script = """
 import warnings
