@@ -289,7 +289,9 @@ def _classes(args: Namespace) -> ServerClasses | None:
     else:
         return None
     if classes.schema is None:
-        raise UsageError(f"{'--url' if args.url else '--schema'} has no classes: create them first, or leave it out")
+        if args.url:
+            raise UsageError("--url has no classes: create them first, let the key read them, or leave it out")
+        raise UsageError("--schema has no classes: create them first, or leave it out")
     return classes
 
 
