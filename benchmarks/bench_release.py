@@ -27,7 +27,8 @@ import weaviate
 from benchmarks.bench_server import HEADER, Work, Worker, measure
 from benchmarks.harness import ROOT, print_table
 from tests.support import servers
-from tests.support.stand_ins import answer, serving
+from tests.support.providers import serving_provider
+from tests.support.stand_ins import answer
 
 if TYPE_CHECKING:
     from weaviate.connect import Request, Response
@@ -192,7 +193,7 @@ def main() -> None:
 
 def compare(works: list[Work], commit: str) -> None:
     """Measure the works with both releases, and print the table."""
-    with tempfile.TemporaryDirectory() as temporary, serving(embed) as provider, ExitStack() as running:
+    with tempfile.TemporaryDirectory() as temporary, serving_provider(embed) as provider, ExitStack() as running:
         server = running.enter_context(servers.temporary("1.39", {"ENABLE_MODULES": VECTORIZER}))
         folder = Path(temporary)
         write_classes(folder)

@@ -12,6 +12,7 @@ from typing import NamedTuple
 import httpx
 
 from tests.support import servers
+from tests.support.providers import ALLOWED_HOSTS
 from weaviate.embedded.ports import free_ports
 
 NODES = range(3)
@@ -92,6 +93,7 @@ class ThreeNodes:
             "RAFT_INTERNAL_RPC_PORT": ports.raft + 1,
             "RAFT_JOIN": ",".join(f"weaviate-{each}:{self.ports[each].raft}" for each in NODES),
             "RAFT_PORT": ports.raft,
+            **ALLOWED_HOSTS,
             **self.settings,
         }
         command = [self.binary, "--scheme", "http", "--host", "127.0.0.1", "--port", str(ports.http)]

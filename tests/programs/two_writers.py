@@ -27,7 +27,8 @@ import weaviate
 from tests.programs.three_nodes import server_or_cluster
 from tests.search.modules import embedding
 from tests.support.definitions import rows_in, typed, uid
-from tests.support.stand_ins import answer, serving
+from tests.support.providers import serving_provider
+from tests.support.stand_ins import answer
 
 MODULE = "text2vec-ollama"
 UNNAMED = {"": ["title", "note", "summary"]}
@@ -190,7 +191,10 @@ def main():
     parser.add_argument("--plain", action="store_true")
     args = parser.parse_args()
     settings = {"ENABLE_MODULES": MODULE, "ASYNC_INDEXING": str(args.async_indexing).lower()}
-    with serving(embed) as provider, server_or_cluster(args.version, settings, three_nodes=args.three_nodes) as url:
+    with (
+        serving_provider(embed) as provider,
+        server_or_cluster(args.version, settings, three_nodes=args.three_nodes) as url,
+    ):
         return run(url, provider, args)
 
 

@@ -16,9 +16,9 @@ These changes were read too, and are not imitated. "#N" is https://github.com/we
   mappings (#12738), the distances with which RQ is rejected, and the deadline of search messages.
 * New features, which a proxy can't supply: generative providers, rerankers and their check for a query, the options of
   backups, the export and expiry of users, and the action `read_backups`. docs/operations/new-servers.md lists them.
-* Rules whose release is unknown, or of which only the title is known: the list of allowed hosts for modules, a patch
-  with a tenant that no longer always embeds, the levels that count stopped replicas (#13456), stricter grants of roles
-  (#13775), and the depth of a hybrid page (#13405).
+* Rules whose release is unknown, or of which only the title is known: a patch with a tenant that no longer always
+  embeds, the levels that count stopped replicas (#13456), stricter grants of roles (#13775), and the depth of a hybrid
+  page (#13405).
 * The limit on concurrent searches (#12078), which depends on load. tests/unit/connect/test_overload.py has its answer.
 
 The build already has the named vector of auto-schema (#12620), and the setting that turns GraphQL off.
@@ -31,6 +31,7 @@ import time
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
+from urllib.parse import urlsplit
 
 from tests.support.stand_ins import answer, serving
 from weaviate._core.arguments import release_numbers
@@ -41,7 +42,7 @@ from weaviate.connect.protobuf import decode, encode
 from weaviate.connect.transport import Deadline, Request, Response
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
+    from collections.abc import Callable, Iterator, Mapping
 
     from weaviate.types import JsonObject
 
@@ -57,6 +58,10 @@ CAN_DROP_VECTORS = {
     "ENABLE_EXPERIMENTAL_ALTER_SCHEMA_DROP_VECTOR_INDEX_ENDPOINT": "true",
 }
 """The settings that a real server needs behind the stand-in. It has a class without a vector only after a drop."""
+
+_ADDRESS_KEYS = {"apiEndpoint", "baseURL", "endpoint", "endpointURL", "inferenceUrl"}
+_DEFAULT_HOSTS = {"http://localhost:11434", "https://api.cohere.ai", "https://api.mistral.ai", "https://api.openai.com"}
+"""Those of the modules that tests enable. A real server allows each default only for its own module."""
 
 _HEADERS_OF_ONE_HOP = {
     "accept-encoding",
@@ -81,6 +86,9 @@ class VersionStandIn:
     delete_limit: int = DEFAULT_DELETE_LIMIT
     """The setting QUERY_MAXIMUM_RESULTS of the server behind the stand-in."""
 
+    allowed_hosts: str | None = None
+    """The setting MODULES_ALLOWED_BASE_URLS of the server behind the stand-in. None is a release without that rule."""
+
     shuts_down_during: Callable[[Request], object] | None = None
     """Chooses the requests that run while the server shuts down."""
 
@@ -95,9 +103,13 @@ class VersionStandIn:
 
     def _answer_as_1_40(self, request: Request, send: Send) -> Response:
         path = request.target.partition("?")[0]
-        if (request.method, path) == ("POST", "/v1/schema"):
+        creates_class = (request.method, path) == ("POST", "/v1/schema")
+        updates_class = request.method == "PUT" and path.rpartition("/")[0] == "/v1/schema"
+        if (creates_class or updates_class) and (refusal := self._refuse_other_hosts(request)):
+            response = refusal
+        elif creates_class:
             response = self._create_class(request, send)
-        elif request.method == "PUT" and path.rpartition("/")[0] == "/v1/schema":
+        elif updates_class:
             response = _update_class(request, send)
         elif (request.method, path) == ("DELETE", "/v1/batch/objects"):
             response = _with_capped_matches(send(request))
@@ -108,6 +120,20 @@ class VersionStandIn:
         if self.shuts_down_during and self.shuts_down_during(request):
             return _shutdown_error(request)
         return response
+
+    def _refuse_other_hosts(self, request: Request) -> Response | None:
+        """A class may name only a module's default host, or one that the server's settings list with its port.
+
+        The first release with this rule is unknown. Its source is `ValidateCollectionBaseURL`, in
+        https://github.com/weaviate/weaviate/tree/main/usecases/modulecomponents
+        """
+        if self.allowed_hosts is None:
+            return None
+        allowed = {*_DEFAULT_HOSTS, *map(_origin, self.allowed_hosts.split(","))}
+        for key, url in _addresses(json.loads(request.content)):
+            if _origin(url) not in allowed:
+                return _error(422, f'{key} "{url}" is not allowed: add "{_origin(url)}" to MODULES_ALLOWED_BASE_URLS')
+        return None
 
     def _create_class(self, request: Request, send: Send) -> Response:
         """A class gets only the vectors that it asks for, and DEFAULT_VECTORIZER_MODULE has no effect.
@@ -169,6 +195,19 @@ def _update_class(request: Request, send: Send) -> Response:
     return send(request)
 
 
+def _addresses(settings: object) -> Iterator[tuple[str, str]]:
+    """Yield each setting of a class definition that has the address of a provider, with that address."""
+    for key, value in settings.items() if isinstance(settings, dict) else ():
+        if key in _ADDRESS_KEYS and isinstance(value, str) and "://" in value:
+            yield key, value
+        yield from _addresses(value)
+
+
+def _origin(url: str) -> str:
+    parts = urlsplit(url.strip())
+    return f"{parts.scheme}://{parts.netloc.lower()}"
+
+
 # Deletes
 
 
@@ -225,8 +264,11 @@ def _with_body(message: Request | Response, body: JsonObject) -> Request | Respo
 
 
 @contextmanager
-def as_released(url: str, delete_limit: int = DEFAULT_DELETE_LIMIT) -> Iterator[str]:
-    """Yield the URL of the stand-in if the server is the build of August, and otherwise the server's own URL."""
+def as_released(url: str, settings: Mapping[str, str]) -> Iterator[str]:
+    """Yield the URL of the stand-in if the server is the build of August, and otherwise the server's own URL.
+
+    `settings` are the environment variables with which the server was started.
+    """
     with closing(HttpTransport(ServerUrl.parse(url))) as transport:
 
         def send(request: Request) -> Response:
@@ -238,6 +280,11 @@ def as_released(url: str, delete_limit: int = DEFAULT_DELETE_LIMIT) -> Iterator[
         if send(Request("GET", "/v1/meta", ())).json()["version"] != BUILD_OF_AUGUST:
             yield url
             return
-        stand_in = VersionStandIn(IMITATED_RELEASE, can_drop_vectors=True, delete_limit=delete_limit)
+        stand_in = VersionStandIn(
+            IMITATED_RELEASE,
+            can_drop_vectors=True,
+            delete_limit=int(settings.get("QUERY_MAXIMUM_RESULTS", DEFAULT_DELETE_LIMIT)),
+            allowed_hosts=settings.get("MODULES_ALLOWED_BASE_URLS", ""),
+        )
         with serving(lambda request: stand_in.answer(request, send)) as front:
             yield front

@@ -9,12 +9,12 @@ from weaviate.embedded.ports import free_ports
 
 
 class WebServer(ThreadingHTTPServer):
-    """Listens on a free port of loopback."""
+    """Listens on a port of loopback, by default on any free one."""
 
     request_queue_size = 256
 
-    def __init__(self, handler):
-        super().__init__(("127.0.0.1", 0), handler)
+    def __init__(self, handler, port=0):
+        super().__init__(("127.0.0.1", port), handler)
         self.url = f"http://127.0.0.1:{self.server_port}"
 
 

@@ -14,7 +14,8 @@ from weaviate_codegen.cli import main as codegen
 from tests.docs import projects
 from tests.support.indexes import assert_searchable
 from tests.support.pages import blocks
-from tests.support.stand_ins import URL, answer, serving
+from tests.support.providers import serving_provider
+from tests.support.stand_ins import URL, answer
 from tests.support.tools import environment, load_module, run_python
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
@@ -273,7 +274,7 @@ def with_vectorizer(model, transport, tmp_path):
         schema.write_text(schema.read_text().replace(setting, settings))
         return Project(model, transport)
 
-    with serving(model.respond) as address:
+    with serving_provider(model.respond) as address:
         yield edit
 
 

@@ -18,8 +18,9 @@ from fastapi.testclient import TestClient
 import weaviate
 from examples.search_service import sync
 from examples.search_service.service import DEPTH, app
+from tests.support.providers import serving_provider
 from tests.support.servers import NEWEST, WITHOUT_GRAPHQL
-from tests.support.stand_ins import answer, serving
+from tests.support.stand_ins import answer
 from weaviate.local import HashingVectorizer, serve
 
 # On a real server, the class has the stand-in's module in place of the example's, which the service notices.
@@ -71,7 +72,7 @@ def client(request, provider):
             no_graphql = json.dumps(request.param == WITHOUT_GRAPHQL)
             server = request.getfixturevalue("server")
             url = server(request.param[:4], {"ENABLE_MODULES": "text2vec-ollama", "DISABLE_GRAPHQL": no_graphql}).url
-            address = stack.enter_context(serving(provider.respond))
+            address = stack.enter_context(serving_provider(provider.respond))
             vectorizer = {"text2vec-ollama": {"apiEndpoint": address, "properties": ["title", "body"]}}
             definition["vectorConfig"]["meaning"]["vectorizer"] = vectorizer
             del definition["moduleConfig"]

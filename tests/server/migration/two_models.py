@@ -6,7 +6,8 @@ from dataclasses import dataclass
 
 from tests.server import text_model
 from tests.support.expiring_classes import NO_CLEAN_UP
-from tests.support.stand_ins import answer, serving
+from tests.support.providers import serving_provider
+from tests.support.stand_ins import answer
 
 TRANSFORMERS = text_model.MODULE
 OLLAMA = "text2vec-ollama"
@@ -43,5 +44,5 @@ def respond(request):
 
 @contextmanager
 def serving_models():
-    with serving(respond) as url:
+    with serving_provider(respond) as url:
         yield Models(url)

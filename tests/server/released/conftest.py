@@ -5,7 +5,7 @@ from contextlib import ExitStack
 import pytest
 
 import weaviate
-from tests.support.server_versions import CAN_DROP_VECTORS, DEFAULT_DELETE_LIMIT, as_released
+from tests.support.server_versions import CAN_DROP_VECTORS, as_released
 from tests.support.servers import NEWEST
 
 
@@ -15,10 +15,9 @@ def released(server):
     with ExitStack() as stand_ins:
 
         def released(**settings):
-            url = server(NEWEST, CAN_DROP_VECTORS | settings).url
-            with weaviate.Client(url) as client:
+            running = server(NEWEST, CAN_DROP_VECTORS | settings)
+            with weaviate.Client(running.url) as client:
                 client.schema.delete_all()
-            delete_limit = int(settings.get("QUERY_MAXIMUM_RESULTS", DEFAULT_DELETE_LIMIT))
-            return stand_ins.enter_context(as_released(url, delete_limit))
+            return stand_ins.enter_context(as_released(running.url, running.database.options.additional_env_vars))
 
         yield released

@@ -4,7 +4,8 @@ import json
 from contextlib import contextmanager
 
 from tests.support.pages import LIBRARY_SCHEMA
-from tests.support.stand_ins import answer, serving
+from tests.support.providers import serving_provider
+from tests.support.stand_ins import answer
 from weaviate.local import HashingVectorizer, echo_generator, word_reranker
 
 VECTORIZER, GENERATOR, RERANKER = "text2vec-transformers", "generative-ollama", "reranker-transformers"
@@ -26,7 +27,7 @@ def respond(request):
 @contextmanager
 def serving_models():
     """Run the service of the three modules, and yield its URL."""
-    with serving(respond) as url:
+    with serving_provider(respond) as url:
         yield url
 
 

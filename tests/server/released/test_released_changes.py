@@ -6,6 +6,7 @@ import re
 import pytest
 
 import weaviate
+from tests.server.released.guide_models import GENERATOR, serving_models
 from tests.server.text_model import MODULE, serving_model
 from tests.support.definitions import prop, rows
 from tests.support.v3_programs import create_classes, functions
@@ -109,6 +110,19 @@ def test_the_default_vectorizer_is_ignored_and_the_log_says_so(released, caplog)
 
         assert client.schema.get("Note")["vectorizer"] == "none"
     assert f'create it with "vectorizer": "{MODULE}"' in caplog.text
+
+
+# The hosts of modules
+
+
+def test_a_class_may_name_the_stand_in_for_its_provider(released):
+    with serving_models() as models, weaviate.Client(released(ENABLE_MODULES=GENERATOR)) as client:
+        client.schema.create_class(NOTE | {"moduleConfig": {GENERATOR: {"apiEndpoint": models}}})
+        client.data_object.create({"title": "Tides"}, "Note")
+
+        [row] = rows(client.query.get("Note", ["title"]).with_generate("On {title}"))
+
+    assert "On Tides" in row["_additional"]["generate"]["singleResult"]
 
 
 # The count of a delete
