@@ -1,0 +1,249 @@
+"""Which objects the repair of a vector index writes, and what its patches have. The classes are small and flat."""
+
+import json
+
+import pytest
+
+from tests.support.cut_writes import NOTES, DamagedIndex, note_rows, refusing
+from tests.support.definitions import uid
+from tests.support.stand_ins import Clock, answer, connection_over
+from weaviate.data.index_gaps import IndexGaps, UnconfirmedGapsError, _nudged
+from weaviate.exceptions import UnexpectedStatusCodeException
+
+FLAT = NOTES | {"vectorIndexType": "flat"}
+WALKED = NOTES | {"vectorIndexConfig": {"flatSearchCutoff": 0}, "shardingConfig": {"desiredCount": 2}}
+FIRST, SECOND = uid(0), uid(1)
+
+
+class Check:
+    """A check of two objects, of which the index lacks the second. `stored` changes the class that the client sees."""
+
+    def __init__(self, occasion="job", definition=FLAT, tenant=None, name="Note", stored=None, clock=None):
+        self.server = server = DamagedIndex(definition)
+        server.fill(note_rows(2), tenant=tenant)
+        server.gaps.add(SECOND)
+        if stored:
+            changed = answer(200, server.near.schema.get("Note") | stored)
+            server.fault = lambda request: changed if request.target == "/v1/schema/Note" else None
+        self.clock = clock or Clock()
+        self.connection = connection_over(server, clock=self.clock, retry=None)
+        self.connection.server_version, self.connection.apis.choice = "1.39.0", "graphql"
+        self.gaps = IndexGaps(self.connection, name, tenant, "ALL", occasion)
+
+    def repair(self, uuids=(FIRST, SECOND), **options):
+        return self.connection.run(self.gaps.repair(uuids, **options))
+
+    def patches(self):
+        return [json.loads(each.content) for each in self.server.requests if each.method == "PATCH"]
+
+
+# The patches
+
+
+@pytest.mark.parametrize("tenant", [None, "anna"])
+def test_a_vector_is_changed_by_one_step_and_restored(tenant, caplog):
+    tenants = {"multiTenancyConfig": {"enabled": True, "autoTenantCreation": True}} if tenant else {}
+    check = Check(definition=FLAT | tenants, tenant=tenant)
+    vector = check.server.near.data_object.get_by_id(SECOND, class_name="Note", with_vector=True, tenant=tenant)[
+        "vector"
+    ]
+
+    assert check.repair() == {}
+
+    changed, restored = check.patches()
+    plain = {"class": "Note", "id": SECOND, "properties": {}, "vector": pytest.approx(vector, abs=1e-9)}
+    assert restored == plain | ({"tenant": tenant} if tenant else {})
+    assert changed["vector"][1:] == restored["vector"][1:]
+    assert 0 < abs(changed["vector"][0] / vector[0] - 1) < 1.5e-7
+    assert (check.gaps.has_found_gaps, list(check.gaps.rewritten)) == (True, [SECOND])
+    assert "Note: repaired 1 object that" in caplog.text
+
+
+def test_the_read_and_both_patches_have_the_consistency_level():
+    check = Check()
+
+    check.repair()
+
+    targets = [each.target for each in check.server.requests if each.target.startswith("/v1/objects/")]
+    assert ["consistency_level=ALL" in each for each in targets] == [True] * 3
+
+
+def test_an_alias_is_repaired_by_the_name_of_its_class():
+    check = Check(name="Memo")
+    check.server.near.alias.create("Memo", "Note")
+
+    check.repair()
+
+    assert [each["class"] for each in check.patches()] == ["Note", "Note"]
+
+
+@pytest.mark.parametrize(("status", "patches"), [(403, 1), (500, 2)])
+def test_a_vector_is_restored_after_each_failure_that_may_have_stored_its_change(status, patches, caplog):
+    check = Check()
+    refuse = refusing("PATCH", "/objects", status)
+    check.server.fault = lambda request: refuse(request) if len(check.patches()) == 1 else None
+
+    failed = check.repair()
+
+    assert (list(failed), len(check.patches())) == ([SECOND], patches)
+    assert "The repair failed: Repair object" in failed[SECOND]
+    assert "repaired 1" not in caplog.text
+
+
+@pytest.mark.parametrize(("method", "patches"), [("GET", 0), ("PATCH", 2)])
+def test_an_object_that_is_deleted_meanwhile_is_no_failure(method, patches):
+    check = Check()
+
+    def delete(request):
+        if (request.method, SECOND in request.target) == (method, True):
+            check.server.near.data_object.delete(SECOND, "Note")
+
+    check.server.fault = delete
+
+    assert (check.repair(), len(check.patches())) == ({}, patches)
+
+
+@pytest.mark.parametrize(("module", "is_written"), [("none", True), ("text2vec-openai", False)])
+def test_an_object_without_one_of_its_vectors_is_written_only_if_that_costs_no_embedding(module, is_written):
+    own = {"vectorizer": {"none": {}}, "vectorIndexType": "flat"}
+    check = Check()
+    check.server.near.schema.delete_class("Note")
+    check.server.near.schema.create_class({"class": "Note", "vectorConfig": {"own": own, "other": own}})
+    check.server.near.data_object.create({}, "Note", SECOND, {"own": [1.0, 0.0]})
+    vectors = {"own": own, "other": own | {"vectorizer": {module: {}}}}
+    definition = answer(200, check.server.near.schema.get("Note") | {"vectorConfig": vectors})
+    check.server.fault = lambda request: definition if request.target == "/v1/schema/Note" else None
+
+    failed = check.repair()
+
+    assert (len(check.patches()), "would pay" in str(failed)) == ((2, False) if is_written else (0, True))
+
+
+def test_a_computed_vector_is_written_again_as_it_is():
+    check = Check(stored={"vectorizer": "text2vec-openai"})
+
+    assert (check.repair(), len(check.patches())) == ({}, 2)
+
+
+def test_a_multi_vector_is_changed_only_in_its_first_number():
+    assert _nudged([[1.0, 2.0], [3.0, 4.0]]) == [[1.0 + 2**-23, 2.0], [3.0, 4.0]]
+
+
+# Who writes
+
+
+def test_nothing_is_asked_for_no_objects():
+    check = Check()
+
+    assert (check.repair([]), check.server.requests) == ({}, [])
+
+
+def test_a_healthy_index_gets_no_write():
+    check = Check()
+
+    assert (check.repair([FIRST]), check.patches(), check.gaps.has_found_gaps) == ({}, [], False)
+
+
+@pytest.mark.parametrize(("occasion", "patches"), [("call", 2), ("job", 0)])
+def test_a_class_with_replicas_is_written_only_if_the_user_asks(occasion, patches):
+    check = Check(occasion, stored={"replicationConfig": {"factor": 3}})
+
+    assert (check.repair(), len(check.patches())) == ({}, patches)
+
+
+def test_a_vector_without_an_index_is_not_checked():
+    check = Check(stored={"vectorIndexType": "hnsw", "vectorIndexConfig": {"skip": True}})
+
+    assert (check.repair(), check.server.searches()) == ({}, [])
+
+
+@pytest.mark.parametrize(
+    ("occasion", "options", "patches"), [("job", {}, 0), ("job", {"were_cut": True}, 2), ("call", {}, 2)]
+)
+def test_an_index_that_needs_probes_is_checked_only_after_a_cut_or_if_the_user_asks(occasion, options, patches):
+    check = Check(occasion, WALKED)
+
+    assert (check.repair(**options), len(check.patches())) == ({}, patches)
+
+
+@pytest.mark.parametrize(
+    ("occasion", "expiry", "is_written"),
+    [
+        ("import", {"enabled": True, "deleteOn": "_lastUpdateTimeUnix"}, False),
+        ("import", {"enabled": False, "deleteOn": "_lastUpdateTimeUnix"}, True),
+        ("import", {"enabled": True, "deleteOn": "_creationTimeUnix"}, True),
+        ("job", {"enabled": True, "deleteOn": "_lastUpdateTimeUnix"}, True),
+    ],
+)
+def test_an_import_extends_no_time_to_live(occasion, expiry, is_written):
+    check = Check(occasion, stored={"objectTtlConfig": expiry | {"defaultTtl": 3600}})
+
+    failed = check.repair()
+
+    assert bool(check.patches()) is is_written
+    assert {uuid: "time to live" in reason for uuid, reason in failed.items()} == ({} if is_written else {SECOND: True})
+
+
+# Objects that only look missing
+
+
+@pytest.mark.parametrize(("were_cut", "seconds"), [(False, 5), (True, 1)])
+def test_a_gap_must_stay_for_longer_if_the_client_has_seen_no_cut(were_cut, seconds):
+    check = Check()
+
+    check.repair(were_cut=were_cut)
+
+    assert check.clock.slept == [seconds]
+
+
+def test_objects_get_no_write_while_the_index_takes_some_of_them():
+    class Indexing(Clock):
+        def sleep(self, seconds):
+            super().sleep(seconds)
+            check.server.gaps.pop()
+
+    check = Check(clock=Indexing())
+    check.server.gaps.add(FIRST)
+
+    assert (check.repair(), check.patches()) == ({}, [])
+
+
+@pytest.mark.parametrize("busy", [{"vectorQueueSize": 2}, {"status": "INDEXING"}])
+def test_an_object_gets_no_write_if_it_enters_the_queue_during_the_check(busy):
+    check = Check()
+    turns = iter([{}, {}, busy, busy, busy, {}])
+
+    def list_shards(request):
+        if "/shards" not in request.target:
+            return None
+        if not (state := next(turns)) and check.clock.slept:
+            check.server.gaps.clear()
+        return answer(200, [{"name": "one", "status": "READY", "vectorQueueSize": 0} | state])
+
+    check.server.fault = list_shards
+
+    assert (check.repair(), check.patches()) == ({}, [])
+    assert check.clock.slept == [5, 1, 1, 5]
+
+
+def test_only_the_queue_of_the_tenant_counts():
+    check = Check(
+        definition=FLAT | {"multiTenancyConfig": {"enabled": True, "autoTenantCreation": True}}, tenant="anna"
+    )
+
+    check.repair()
+
+    assert {each.target for each in check.server.requests if "/shards" in each.target} == {
+        "/v1/schema/Note/shards?tenant=anna"
+    }
+
+
+@pytest.mark.parametrize(("status", "error"), [(403, UnconfirmedGapsError), (400, UnexpectedStatusCodeException)])
+def test_an_object_gets_no_write_if_the_queue_cannot_be_read(status, error):
+    check = Check()
+    check.server.fault = refusing("GET", "/shards", status)
+
+    with pytest.raises(error):
+        check.repair()
+
+    assert check.patches() == []
