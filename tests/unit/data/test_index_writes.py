@@ -7,6 +7,7 @@ import pytest
 from tests.support.cut_writes import NOTES, DamagedIndex, note_rows, refusing
 from tests.support.definitions import uid
 from tests.support.stand_ins import Clock, answer, connection_over
+from weaviate.connect.transport import connection_error
 from weaviate.data.index_gaps import IndexGaps, UnconfirmedGapsError, _nudged
 from weaviate.exceptions import UnexpectedStatusCodeException
 
@@ -88,6 +89,18 @@ def test_a_vector_is_restored_after_each_failure_that_may_have_stored_its_change
     assert (list(failed), len(check.patches())) == ([SECOND], patches)
     assert "The repair failed: Repair object" in failed[SECOND]
     assert "repaired 1" not in caplog.text
+
+
+def test_a_vector_is_restored_after_a_lost_connection():
+    check = Check()
+
+    def lose_first_patch(_):
+        if len(check.patches()) == 1:
+            raise connection_error("the connection was closed", "ConnectionError")
+
+    check.server.fault = lose_first_patch
+
+    assert (list(check.repair()), len(check.patches())) == ([SECOND], 2)
 
 
 @pytest.mark.parametrize(("method", "patches"), [("GET", 0), ("PATCH", 2)])
@@ -247,3 +260,11 @@ def test_an_object_gets_no_write_if_the_queue_cannot_be_read(status, error):
         check.repair()
 
     assert check.patches() == []
+
+
+def test_a_node_without_links_that_cannot_be_written_is_reported_although_the_gap_is_closed():
+    check = Check(definition=NOTES)
+    check.server.unlinked.add(FIRST)
+    check.server.fault = refusing("PATCH", FIRST)
+
+    assert (list(check.repair()), check.server.gaps) == ([FIRST], set())
