@@ -1,6 +1,7 @@
 """Which objects the repair of a vector index writes, and what its patches have. The classes are small and flat."""
 
 import json
+from contextlib import nullcontext
 
 import pytest
 
@@ -8,7 +9,7 @@ from tests.support.cut_writes import NOTES, DamagedIndex, note_rows, refusing
 from tests.support.definitions import uid
 from tests.support.stand_ins import Clock, answer, connection_over
 from weaviate.connect.transport import connection_error
-from weaviate.data.index_gaps import IndexGaps, UnconfirmedGapsError, _nudged
+from weaviate.data.index_gaps import IndexGaps, QueuedVectorsError, UnconfirmedGapsError, _nudged
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 FLAT = NOTES | {"vectorIndexType": "flat"}
@@ -268,3 +269,151 @@ def test_a_node_without_links_that_cannot_be_written_is_reported_although_the_ga
     check.server.fault = refusing("PATCH", FIRST)
 
     assert (list(check.repair()), check.server.gaps) == ([FIRST], set())
+
+
+# Repairs that don't work
+
+
+def test_an_object_that_stays_missing_gets_two_tries_and_is_reported():
+    check = Check()
+    check.server.heals = False
+
+    failed = check.repair()
+
+    assert (list(failed), len(check.patches())) == ([SECOND], 4)
+    assert "writing it again does not repair that" in failed[SECOND]
+
+
+@pytest.mark.parametrize(("occasion", "raises"), [("job", True), ("import", False)])
+def test_only_a_job_waits_for_the_queue_to_confirm_a_repair(occasion, raises):
+    check = Check(occasion)
+    check.server.heals = False
+    check.server.queue = lambda: len(check.patches())
+
+    with pytest.raises(QueuedVectorsError) if raises else nullcontext():
+        assert check.repair() == {}
+
+    assert len(check.patches()) == 2
+
+
+@pytest.mark.parametrize(("occasion", "tried"), [("job", 2), ("call", 5)])
+def test_only_a_repair_that_the_user_asked_for_goes_on_after_a_round_of_failures(occasion, tried, monkeypatch):
+    monkeypatch.setattr("weaviate.data.index_gaps._REPAIRS_PER_ROUND", 2)
+    check = Check(occasion)
+    check.server.fill(note_rows(4, start=2))
+    gaps = [uid(number) for number in range(1, 6)]
+    check.server.gaps.update(gaps)
+    check.server.fault = refusing("PATCH", "/objects")
+
+    failed = check.repair([FIRST, *gaps])
+
+    assert (sorted(failed), len(check.patches())) == (gaps, tried)
+    assert all("The repair failed" in reason for reason in failed.values())
+
+
+def test_a_round_with_one_failure_does_not_end_the_repair(monkeypatch):
+    monkeypatch.setattr("weaviate.data.index_gaps._REPAIRS_PER_ROUND", 2)
+    check = Check()
+    check.server.fill(note_rows(2, start=2))
+    gaps = [uid(number) for number in range(1, 4)]
+    check.server.gaps.update(gaps)
+    check.server.fault = refusing("PATCH", SECOND)
+
+    assert (list(check.repair([FIRST, *gaps])), check.server.gaps) == ([SECOND], {SECOND})
+    assert sorted(check.server.patched()) == [SECOND, uid(2), uid(2), uid(3), uid(3)]
+
+
+# Graphs
+
+
+def with_graph(occasion="call", definition=NOTES, tenant=None):
+    """Return a check of two requests, of the objects 0 to 1 and 2 to 7. The last object is a gap."""
+    check = Check(occasion, definition, tenant)
+    check.server.fill(note_rows(6, start=2), tenant=tenant)
+    check.server.gaps = {uid(7)}
+    return check
+
+
+def written(check, numbers=range(8)):
+    """Repair these objects, and return the numbers of those that were written, and the failures."""
+    failed = check.repair([uid(number) for number in numbers])
+    return [number for number in range(8) if uid(number) in check.gaps.rewritten], failed
+
+
+@pytest.mark.parametrize(
+    ("settings", "tenant", "numbers"),
+    [
+        ({}, None, [6, 7]),
+        ({"multiTenancyConfig": {"enabled": True, "autoTenantCreation": True}}, "anna", [6, 7]),
+        ({"shardingConfig": {"desiredCount": 2}}, None, [7]),
+        ({"vectorIndexType": "flat"}, None, [7]),
+    ],
+    ids=["one shard", "a tenant", "two shards", "no graph"],
+)
+def test_only_nodes_of_the_cut_request_in_one_graph_are_written_for_a_probe(settings, tenant, numbers):
+    check = with_graph(definition=NOTES | settings, tenant=tenant)
+    check.server.unlinked.update([FIRST, uid(6)])
+
+    assert written(check) == (numbers, {})
+    assert len(check.patches()) == 2 * len(numbers)
+
+
+@pytest.mark.parametrize(("occasion", "numbers"), [("call", range(2, 8)), ("job", range(8))])
+def test_an_island_is_written_and_the_objects_on_its_shore_are_not(occasion, numbers):
+    check = with_graph(occasion)
+    check.server.island = [uid(6), FIRST]
+    check.server.shore.add(uid(5))
+
+    assert written(check, numbers) == ([0, 6, 7], {})
+    assert (check.server.island, check.server.unlinked) == ([], set())
+
+
+def test_a_job_writes_no_island_that_reaches_beyond_its_page():
+    check = with_graph("job")
+    check.server.island = [uid(6), FIRST]
+
+    numbers, failed = written(check, range(2, 8))
+
+    assert (numbers, list(failed)) == ([7], [uid(6)])
+    assert "Rebuild the index" in failed[uid(6)]
+
+
+def test_an_island_that_stays_is_reported():
+    check = with_graph()
+    check.server.island = [uid(6), FIRST]
+    check.server.heals = False
+
+    _, failed = written(check)
+
+    assert ["Rebuild the index" in failed[each] for each in (FIRST, uid(6))] == [True, True]
+
+
+def test_an_island_that_cannot_be_written_gets_one_try():
+    check = with_graph()
+    check.server.island = [uid(6), FIRST]
+    check.server.fault = refusing("PATCH", uid(6))
+
+    _, failed = written(check)
+
+    assert (list(failed), check.server.patched().count(uid(6))) == ([uid(6)], 1)
+
+
+def test_the_node_that_began_an_island_is_written_first(monkeypatch):
+    monkeypatch.setattr("weaviate.data.index_gaps._REPAIRS_AT_ONCE", 1)
+    check = with_graph()
+    check.server.island = [uid(6), FIRST]
+
+    written(check)
+
+    assert check.server.patched()[:4] == [uid(6), uid(6), FIRST, FIRST]
+
+
+def test_an_island_is_not_probed_again_while_its_vectors_are_queued():
+    check = with_graph()
+    check.server.island = [uid(6), FIRST]
+    check.server.queue = lambda: len(check.patches())
+
+    with pytest.raises(QueuedVectorsError):
+        written(check)
+
+    assert sorted(check.server.patched()) == [FIRST, FIRST, uid(6), uid(6)]
