@@ -7,6 +7,7 @@ from contextlib import closing, contextmanager
 from dataclasses import replace
 from http.client import HTTPConnection
 from random import Random
+from unittest.mock import patch
 from urllib.parse import urlsplit
 
 import weaviate
@@ -126,7 +127,11 @@ class DamagedIndex(DisguisedLocalMode):
     def fill(self, rows, name="Note", tenant=None):
         """Store rows with one request, so that they have the same update time."""
         time.sleep(0.002)
-        with self.near.batch(batch_size=len(rows), dynamic=False) as batch:
+        store = self.local.server.store  # it would read its clock for each object
+        with (
+            patch.object(store, "now", return_value=store.now()),
+            self.near.batch(batch_size=len(rows), dynamic=False) as batch,
+        ):
             for row in rows:
                 batch.add_data_object({"number": row["number"]}, name, row["id"], row["vector"], tenant=tenant)
 
