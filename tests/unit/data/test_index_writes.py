@@ -417,3 +417,17 @@ def test_an_island_is_not_probed_again_while_its_vectors_are_queued():
         written(check)
 
     assert sorted(check.server.patched()) == [FIRST, FIRST, uid(6), uid(6)]
+
+
+# Objects that no filter finds
+
+
+@pytest.mark.parametrize(
+    ("occasion", "hides_expired", "is_written"), [("job", False, True), ("import", False, False), ("job", True, False)]
+)
+def test_an_object_that_no_filter_finds_is_written_unless_a_filter_may_be_right(occasion, hides_expired, is_written):
+    expiry = {"enabled": True, "deleteOn": "_creationTimeUnix", "defaultTtl": 3600}
+    check = Check(occasion, stored={"objectTtlConfig": expiry | {"filterExpiredObjects": hides_expired}})
+    check.server.unlisted.add(SECOND)
+
+    assert (check.repair(), bool(check.patches())) == ({}, is_written)
