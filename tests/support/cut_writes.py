@@ -103,7 +103,7 @@ class DamagedIndex(DisguisedLocalMode):
     """A server with only GraphQL, whose vector searches miss objects as those of a real one do after a cut.
 
     * `gaps`: no search finds these uuids. `unlinked`: only a search with a filter does.
-    * `unlisted`: no query at all finds these uuids, as after a crash of the server.
+    * `unlisted`: no filter finds these uuids, as after a crash of the server.
     * `island`: the uuids that a search finds if it starts near one of them, or near one of `shore`. The first is the
       node that has begun the island. While it is there, an object of either kind that gets a new vector joins it.
     * `queue`: a function that returns the number of queued vectors.
@@ -127,13 +127,13 @@ class DamagedIndex(DisguisedLocalMode):
     def fill(self, rows, name="Note", tenant=None):
         """Store rows with one request, so that they have the same update time."""
         time.sleep(0.002)
-        store = self.local.server.store  # it would read its clock for each object
-        with (
-            patch.object(store, "now", return_value=store.now()),
-            self.near.batch(batch_size=len(rows), dynamic=False) as batch,
-        ):
+        with self._one_update_time(), self.near.batch(batch_size=len(rows), dynamic=False) as batch:
             for row in rows:
                 batch.add_data_object({"number": row["number"]}, name, row["id"], row["vector"], tenant=tenant)
+
+    def _one_update_time(self):
+        store = self.local.server.store  # it would read its clock for each object
+        return patch.object(store, "now", return_value=store.now())
 
     def cut_next_batch(self, lost, name="Note"):
         """Store the next batch for a class, leave the uuids `lost` out of the index, and close the connection."""
@@ -153,15 +153,17 @@ class DamagedIndex(DisguisedLocalMode):
 
     def _respond(self, request, send):
         text = (request.content or b"").decode()
-        for uuid in self.unlisted if request.target == "/v1/graphql" else ():
+        for uuid in self.unlisted if request.target == "/v1/graphql" and "nearObject" not in text else ():
             text = text.replace(uuid, uid(10**7)).replace(uuid.replace("-", ""), uid(10**7))
             request = replace(request, content=text.encode())
         if request.target == "/v1/graphql" and re.search("near(Vector|Object)", text):
             return self._search(request, send, json.loads(text)["query"])
-        response = send(request)
         if is_batch(request.target) and self._cuts and f'"class":"{self._cuts[0][0]}"' in text:
+            with self._one_update_time():
+                send(request)
             self.gaps.update(self._cuts.pop(0)[1])
             raise connection_error("the connection was closed", "ConnectionError")
+        response = send(request)
         if request.method == "PATCH" and '"vector' in text and self.heals:
             self._index_again(re.search(_UUID, request.target)[0])
         if "/shards" in request.target and request.method == "GET" and response.status_code == 200:

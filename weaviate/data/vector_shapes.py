@@ -22,6 +22,8 @@ from weaviate._core.objects import ColumnVector
 from weaviate.types import TypedClass, is_mapping
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from weaviate.classes.record import Model
 
 
@@ -35,7 +37,7 @@ def check_vector_shapes(vector: Any, data_object: object, class_name: object) ->
         return
     typed = cast("type[Model]", model)
     takes_rows = _declared_shapes(typed)
-    vectors = vector if type(vector) is not list and is_mapping(vector) else {UNNAMED: vector}
+    vectors: Mapping[str, Any] = vector if is_mapping(vector) else {UNNAMED: vector}
     for name, values in vectors.items():
         fits_both = name != UNNAMED and is_single_row(values)  # `fit_vectors` gives it the right shape
         if name in takes_rows and values is not None and not fits_both:
