@@ -147,8 +147,8 @@ def test_check_knows_the_alias_of_a_migration_that_the_key_may_not_list(roles, c
 # Typed classes
 
 
-def generate(roles):
-    return codegen(["classes", "--url", roles.url, "--out", "models.py", *KEY])
+def generate(roles, *options):
+    return codegen(["classes", "--url", roles.url, "--out", "models.py", *KEY, *options])
 
 
 def generated_names():
@@ -165,6 +165,32 @@ def test_a_module_does_not_lose_a_class_that_the_key_may_not_read(roles, pattern
 
     assert "the module has the class Author, which the key may not read" in capsys.readouterr().err
     assert Path("models.py").read_bytes() == before
+
+
+def test_a_module_does_not_lose_a_class_whose_listed_alias_leads_to_a_hidden_class(roles):
+    assert generate(roles) == 0
+    roles.pattern = "Author"
+    roles.answers = {"/v1/aliases": answer(200, {"aliases": [{"alias": "Ticket", "class": "Ticket_v2"}]})}
+
+    assert generate(roles) == 1
+
+    assert generated_names() == ["Author", "Ticket"]
+
+
+def test_a_module_keeps_its_options_if_the_user_removes_a_class_that_the_key_may_not_read(roles):
+    assert generate(roles, "--strict", "--required", "Ticket.title") == 0
+    roles.admin.schema.delete_class("Author")
+    assert generate(roles) == 0
+    wanted = Path("models.py").read_text()
+    roles.admin.schema.create_class({"class": "Author"})
+    assert generate(roles) == 0
+    roles.pattern = "Ticket*"
+    module = Path("models.py")
+    module.write_text(re.sub(r"(?ms)^class Author\(.*?(?=^\S)", "", module.read_text()))
+
+    assert generate(roles) == 0
+
+    assert module.read_text() == wanted
 
 
 def test_a_module_loses_a_class_that_was_deleted(roles):
