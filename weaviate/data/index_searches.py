@@ -47,6 +47,9 @@ _NARROW = 10
 _ISLAND = 100
 """The same after a cut. An island with fewer objects can't fill the results."""
 
+_MANY_TWINS = 16
+"""From about this many equal vectors on, they fill each other's links, and a healthy index returns only some."""
+
 _ORIGINS = 3
 """The number of wide probes that look for the main part of a graph."""
 
@@ -134,10 +137,12 @@ class Probe(NamedTuple):
     """The result of a search for one object by its own vector.
 
     * `is_missed`: the search has left the object out, although it should be among the results.
+    * `has_node`: a search with a filter does find the missed object in a graph, so it lacks only its links.
     * `island`: the uuids of the island on which the search has ended. It proves nothing about the object then.
     """
 
     is_missed: bool = False
+    has_node: bool = False
     island: Collection[str] = ()
 
 
@@ -173,7 +178,8 @@ class VectorIndex:
         if self.filter_shows_gaps:
             return (yield from self._filtered_out(uuids))
         probes = yield from self._probe_all((yield from self.stored(uuids)), _NARROW)
-        return [uuid for uuid, probe in probes.items() if probe.is_missed]
+        # A large graph has some nodes that no search reaches, also without a cut.
+        return [uuid for uuid, probe in probes.items() if probe.is_missed and not probe.has_node]
 
     def probe_after_cut(self, uuids: Sequence[str]) -> Flow[dict[str, Probe]]:
         """Probe those objects that have this vector, with enough results to tell an island."""
@@ -229,21 +235,14 @@ class VectorIndex:
             is_short = len(near) <= self._searches.most // 2
             are_distinct = 2 * len(set(near.values())) > len(near)
             return Probe(island=list(near)) if is_short and are_distinct else Probe()
-        return Probe(is_missed=uuid not in near and (yield from self._belongs_among(uuid, near.values())))
+        if uuid in near:
+            return Probe()
+        own = yield from self._own_distance(uuid)
+        return Probe(is_missed=_belongs_among(own, near.values()), has_node=self.is_graph and own is not None)
 
     def _may_be_island(self, near: Collection[str], limit: int) -> bool:
         is_short = len(near) < min(limit, self._searches.most) and len(near) < len(self._mainland)
         return is_short and not any(uuid in self._mainland for uuid in near)
-
-    def _belongs_among(self, uuid: str, distances: Collection[float]) -> Flow[bool]:
-        """Return True if an object is nearer to itself than the last result is, and no result has an equal vector.
-
-        With the distance `dot`, other objects can be nearer to an object than it is itself.
-        """
-        own = yield from self._own_distance(uuid)
-        if any(math.isclose(distance, own or 0.0, abs_tol=1e-5) for distance in distances):
-            return False
-        return own is None or len(distances) < _NARROW or own < max(distances)
 
     def _own_distance(self, uuid: str) -> Flow[float | None]:
         """Return the distance of an object from itself, or None if the index has none."""
@@ -262,6 +261,17 @@ class VectorIndex:
 
     def _query_near(self, uuid: str) -> GetQuery[Any]:
         return self._searches.query("distance").with_near_object({"id": uuid, **self._target})
+
+
+def _belongs_among(own: float | None, distances: Collection[float]) -> bool:
+    """Return True if an object with the distance `own` from itself should be among the results with these distances.
+
+    With the distance `dot`, other objects can be nearer to an object than it is itself.
+    """
+    twins = sum(math.isclose(distance, own or 0.0, abs_tol=1e-5) for distance in distances)
+    if twins >= _MANY_TWINS:
+        return False
+    return own is None or len(distances) < _NARROW or own < max(distances)
 
 
 def _by_lower_case(uuids: Sequence[str]) -> JsonObject:

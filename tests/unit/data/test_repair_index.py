@@ -152,10 +152,31 @@ def test_an_island_that_stays_is_reported():
         repair(server)
 
 
-def test_objects_with_equal_vectors_are_no_island():
-    server = DamagedIndex()
+def with_twins(count, definition=NOTES):
+    """Return a server whose first `count` objects have equal vectors."""
+    server = DamagedIndex(definition)
     rows = note_rows(40)
-    server.fill([row | {"vector": rows[0]["vector"]} if row["number"] < 5 else row for row in rows])
+    server.fill([row | {"vector": rows[0]["vector"]} if row["number"] < count else row for row in rows])
+    return server
+
+
+@pytest.mark.parametrize(("twins", "repaired"), [(3, uids(0)), (20, [])])
+def test_a_probe_excuses_a_missing_object_only_if_many_have_its_vector(twins, repaired):
+    server = with_twins(twins, WALKED)
+    server.gaps.add(uid(0))
+
+    assert repair(server) == repaired
+
+
+def test_a_node_that_no_probe_reaches_gets_no_write_without_a_sign_of_a_cut():
+    server = damaged(definition=WALKED)
+    server.unlinked.add(uid(5))
+
+    assert (repair(server), server.patched()) == ([], [])
+
+
+def test_objects_with_equal_vectors_are_no_island():
+    server = with_twins(5)
     server.gaps.add(uid(39))
     server.island = uids(0, 1, 2, 3)
     server.unlinked.add(uid(4))
