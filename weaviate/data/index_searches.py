@@ -16,7 +16,7 @@ import math
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
-from weaviate._core.definitions import UNNAMED, is_multi_vector, section
+from weaviate._core.definitions import UNNAMED, indexes_each_row, section
 from weaviate._core.objects import vectors_of
 from weaviate._query.conditions import by_uuids, condition
 from weaviate._query.stages import QueryApi
@@ -158,8 +158,7 @@ class VectorIndex:
         self._mainland: Collection[str] = ()  # the results of a wide probe that has not ended on an island
         config = section(settings, "vectorIndexConfig")
         kind = settings.get("vectorIndexType")
-        has_muvera = section(section(config, "multivector"), "muvera").get("enabled")
-        reads_objects = kind == "hfresh" or (is_multi_vector(settings) and not has_muvera)
+        reads_objects = kind == "hfresh" or indexes_each_row(settings)
         # Beyond the cutoff, a filtered search walks the graph instead of looking up each uuid.
         is_walked = (section(config, "hnsw") or config).get("flatSearchCutoff", math.inf) <= _PAGE_SIZE
         self.filter_shows_gaps = not (reads_objects or is_walked)

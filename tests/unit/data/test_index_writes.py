@@ -139,6 +139,26 @@ def test_a_computed_vector_is_written_again_as_it_is():
     assert (check.repair(), len(check.patches())) == ({}, 2)
 
 
+@pytest.mark.parametrize(
+    ("version", "has_muvera", "is_written"),
+    [("1.37.9", False, False), ("1.37.9", True, True), ("1.37.10", False, True)],
+)
+def test_a_multi_vector_is_not_written_on_a_server_that_would_keep_the_changed_one(version, has_muvera, is_written):
+    index = {"multivector": {"enabled": True, "muvera": {"enabled": has_muvera}}}
+    vectors = {"tokens": {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw", "vectorIndexConfig": index}}
+    check = Check("call")
+    check.server.near.schema.delete_class("Note")
+    check.server.near.schema.create_class({"class": "Note", "vectorConfig": vectors})
+    for uuid, rows in {FIRST: [[1.0, 0.0]], SECOND: [[0.0, 1.0]]}.items():
+        check.server.near.data_object.create({}, "Note", uuid, {"tokens": rows})
+    check.connection.server_version = version
+
+    failed = check.repair()
+
+    assert bool(check.patches()) == is_written
+    assert ["Rebuild the index" in reason for reason in failed.values()] == [True] * (not is_written)
+
+
 def test_a_multi_vector_is_changed_only_in_its_first_number():
     assert _nudged([[1.0, 2.0], [3.0, 4.0]]) == [[1.0 + 2**-23, 2.0], [3.0, 4.0]]
 
