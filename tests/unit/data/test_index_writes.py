@@ -388,6 +388,52 @@ def test_an_island_is_written_and_the_objects_on_its_shore_are_not(occasion, num
     assert (check.server.island, check.server.unlinked) == ([], set())
 
 
+def test_a_flat_index_needs_no_update_times():
+    check = Check()
+
+    check.repair()
+
+    assert [each for each in check.server.requests if b"lastUpdateTimeUnix" in (each.content or b"")] == []
+
+
+def test_the_objects_of_a_cut_request_are_found_in_every_part_of_a_long_list(monkeypatch):
+    monkeypatch.setattr("weaviate.data.index_gaps._UUIDS_PER_ROUND", 4)
+    check = with_graph()
+    check.server.unlinked.update([uid(3), uid(6)])
+
+    assert written(check) == ([3, 6, 7], {})
+
+
+def test_an_island_is_told_from_the_rest_of_the_graph_if_its_node_is_the_only_one_to_probe():
+    check = with_graph()
+    check.server.island = [uid(6)]
+
+    assert written(check, [6, 7]) == ([6, 7], {})
+
+
+def test_a_node_without_links_gets_one_try_if_there_is_no_island():
+    check = with_graph()
+    check.server.unlinked.add(uid(6))
+    check.server.heals = False
+
+    written(check)
+
+    assert check.server.patched().count(uid(6)) == 2
+
+
+def test_a_failure_in_one_graph_is_reported_although_the_next_graph_has_none():
+    own = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+    check = Check("call")
+    server = check.server
+    server.near.schema.delete_class("Note")
+    server.near.schema.create_class({"class": "Note", "vectorConfig": {"head": own, "body": own}})
+    server.fill([row | {"vector": {"head": row["vector"], "body": row["vector"]}} for row in note_rows(4)])
+    server.unlinked.add(FIRST)
+    server.fault = lambda request: answer(403) if request.method == "PATCH" and len(server.patched()) == 1 else None
+
+    assert list(check.repair([uid(number) for number in range(4)])) == [FIRST]
+
+
 def test_a_job_writes_no_island_that_reaches_beyond_its_page():
     check = with_graph("job")
     check.server.island = [uid(6), FIRST]
