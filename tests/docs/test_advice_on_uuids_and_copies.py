@@ -82,11 +82,13 @@ def test_a_plain_id_lets_the_second_source_replace_the_first(client):
 
 
 @pytest.mark.parametrize("name", ["Project_42", "users_notes"])
-def test_the_advised_uuid_finds_an_imported_key_under_a_name_from_run_time(client, library, name):
+@pytest.mark.usefixtures("library")
+def test_the_advised_uuid_finds_an_imported_key_under_a_name_from_run_time(client, name):
     [advice] = re.findall(r"`(generate_uuid5\(key, .*?)`", (ROOT / "docs/guides/open-keys-and-names.md").read_text())
-    project = with_class_name(library.Passage, name)
+    passages = importlib.import_module("passages")
+    project = with_class_name(passages.Passage, name)
     client.schema.ensure(project)
-    client.batch.import_objects([project(text="Eels migrate", topic="eels")], project, uuid=library.Passage.topic)
+    client.batch.import_objects([project(text="Eels migrate", topic="eels")], project, uuid=passages.Passage.topic)
 
     uuid = eval(advice, {"generate_uuid5": generate_uuid5, "key": "eels", "Project": project})
 

@@ -3,7 +3,8 @@
 The blocks of a page run in order in one namespace, in a temporary folder, and print what the page shows as comments. A
 block that needs what a test does not have, such as a server at a fixed address, is marked ```python no-run. A page
 that uses Ray has a cluster. Pages that use Ray or the module `library` have a server at http://localhost:8080.
-`library` is generated from docs/library.schema.json. The server has its classes, and stand-ins for their models.
+`library` and `passages` are generated from the schemas in docs/. The server has their classes, and stand-ins for
+their models.
 """
 
 import doctest
@@ -17,9 +18,9 @@ import pytest
 
 import weaviate
 from tests.support.pages import (
-    LIBRARY_SCHEMA,
     PAGES,
     blocks,
+    create_classes_of_the_guides,
     provide_library,
     serve_with_stand_ins,
     shown_output,
@@ -74,7 +75,7 @@ def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, 
     if uses_library(page):
         provide_library(tmp_path, monkeypatch)
         with weaviate.Client(server) as client:
-            client.schema.create(str(LIBRARY_SCHEMA))
+            create_classes_of_the_guides(client)
 
     for line, code in blocks(page):
         # As many empty lines in front, so that a traceback names the line of the page.

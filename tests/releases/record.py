@@ -75,6 +75,9 @@ def record_pages(folder: Path, checkout: Path) -> None:
     pages.joinpath("strict", "library.pyi").unlink()  # the examples are run, and not type-checked
     pages.joinpath("one_file").mkdir(exist_ok=True)
     codegen("classes", "--strict", "--schema", schema, "--out", pages / "one_file" / "library.py")
+    for source in checkout.glob("docs/passages.schema.json"):  # before 0.23.0, its class was part of `library`
+        schema = shutil.copy(source, pages)
+        codegen("classes", "--strict", "--schema", schema, "--out", pages / "passages.py")
 
 
 def reduced(page: Path) -> str:

@@ -119,10 +119,13 @@ def run_page(tmp_path_factory, monkeypatch, capsys, caplog):
         with serve_with_stand_ins() as server:
             if uses_library(page):
                 monkeypatch.syspath_prepend(folder_of_library(page))
+                monkeypatch.syspath_prepend(page.parent)
                 monkeypatch.delitem(sys.modules, "library", raising=False)
+                monkeypatch.delitem(sys.modules, "passages", raising=False)
             if uses_library(page) or page.name == "upgrading.md":  # its program checks a class that the reader has
                 with weaviate.Client(server.url) as client:
-                    client.schema.create(str(page.with_name("library.schema.json")))
+                    for schema in schemas_of(page):
+                        client.schema.create(str(schema))
             return dict(failures_of(page, server.url, capsys))
 
     return run_page
@@ -143,8 +146,13 @@ def test_the_examples_of_its_documentation_run(release, folder, run_page, failur
 
 def inputs_of(page):
     if uses_library(page):
-        return [page, folder_of_library(page) / "library.py", page.with_name("library.schema.json")]
+        return [page, folder_of_library(page) / "library.py", *page.parent.glob("passages.py"), *schemas_of(page)]
     return [page]
+
+
+def schemas_of(page):
+    """Return the schema of `library`, and from 0.23.0 on also that of `passages`."""
+    return [page.with_name("library.schema.json"), *page.parent.glob("passages.schema.json")]
 
 
 def folder_of_library(page):

@@ -12,6 +12,7 @@ from weaviate.local import HashingVectorizer, echo_generator, serve, word_rerank
 UPGRADE_NOTES = ROOT / "docs" / "development" / "upgrading.md"
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted(set(ROOT.glob("docs/**/*.md")) - {UPGRADE_NOTES})]
 LIBRARY_SCHEMA = ROOT / "docs" / "library.schema.json"
+PASSAGES_SCHEMA = ROOT / "docs" / "passages.schema.json"
 ADDRESS = re.compile(r'":memory:"(?=.*# or "http://localhost:8080")|"http://localhost:8080"')
 FENCE = re.compile(r"(`{3,})\s*(.*?)\s*")
 OUTPUT = re.compile(r"\s*print\(.*\)  # (.+)|# (.+)")
@@ -61,15 +62,23 @@ def uses_library(page):
     return any(re.match(r"(from|import) library\b", line) for _, code in blocks(page) for line in code)
 
 
-def write_library(folder, schema=LIBRARY_SCHEMA):
-    codegen(["classes", "--strict", f"--schema={schema}", f"--out={folder / 'library.py'}"])
+def write_library(folder, passages_schema=PASSAGES_SCHEMA):
+    """Generate the modules of the guides: `library`, and `passages`, whose class needs models."""
+    codegen(["classes", "--strict", f"--schema={LIBRARY_SCHEMA}", f"--out={folder / 'library.py'}"])
+    codegen(["classes", "--strict", f"--schema={passages_schema}", f"--out={folder / 'passages.py'}"])
 
 
-def provide_library(folder, monkeypatch, schema=LIBRARY_SCHEMA):
-    """Generate `library`, and let the next import find it in place of that of an earlier test."""
-    write_library(folder, schema)
+def provide_library(folder, monkeypatch, passages_schema=PASSAGES_SCHEMA):
+    """Generate `library` and `passages`, and let the next import find them in place of those of an earlier test."""
+    write_library(folder, passages_schema)
     monkeypatch.syspath_prepend(folder)
     monkeypatch.delitem(sys.modules, "library", raising=False)
+    monkeypatch.delitem(sys.modules, "passages", raising=False)
+
+
+def create_classes_of_the_guides(client, passages_schema=PASSAGES_SCHEMA):
+    client.schema.create(str(LIBRARY_SCHEMA))
+    client.schema.create(str(passages_schema))
 
 
 def write_memories(folder):

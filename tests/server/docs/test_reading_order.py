@@ -1,9 +1,9 @@
 """A reader follows the README, and then the pages of its table, on one real server. Only the pages clean up."""
 
 import asyncio
-import json
 import re
 import shlex
+import shutil
 import sys
 from importlib import import_module
 from pathlib import Path
@@ -80,13 +80,10 @@ def follow_the_tutorial(folder, url):
 
 
 def generate_the_classes_of_the_guides():
-    """The server has no modules, so `Passage` gets no models."""
-    schema = json.loads(LIBRARY_SCHEMA.read_text())
-    for definition in schema["classes"]:
-        if definition.pop("moduleConfig", None):
-            definition["vectorizer"] = "none"
-    Path(LIBRARY_SCHEMA.name).write_text(json.dumps(schema))
-    assert codegen(command_of(GUIDES / "typed-classes.md", "weaviate-codegen classes")) == 0
+    """Use the schema as it is, although the server has no modules."""
+    shutil.copy(LIBRARY_SCHEMA, ".")
+    command = command_of(GUIDES / "typed-classes.md", "weaviate-codegen classes --strict --schema library")
+    assert codegen(command) == 0
 
 
 def follow_without_a_reset(page, url, capsys):

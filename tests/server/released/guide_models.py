@@ -3,7 +3,7 @@
 import json
 from contextlib import contextmanager
 
-from tests.support.pages import LIBRARY_SCHEMA
+from tests.support.pages import PASSAGES_SCHEMA
 from tests.support.providers import serving_provider
 from tests.support.stand_ins import answer
 from weaviate.local import HashingVectorizer, echo_generator, word_reranker
@@ -39,9 +39,9 @@ def server_settings(url):
     }
 
 
-def library_schema(url):
-    """Return the classes of the guides, with these modules in place of those of hosted providers."""
-    schema = json.loads(LIBRARY_SCHEMA.read_text())
+def passages_schema(url):
+    """Return the schema of `Passage`, with these modules in place of those of hosted providers."""
+    schema = json.loads(PASSAGES_SCHEMA.read_text())
     for definition in schema["classes"]:
         if "moduleConfig" in definition:
             definition["vectorizer"] = VECTORIZER

@@ -8,7 +8,14 @@ from weaviate_codegen.cli import main as codegen
 import weaviate
 from tests.docs import projects
 from tests.server.released import guide_models
-from tests.support.pages import ADDRESS, blocks, follow_a_guide, provide_library, uses_library
+from tests.support.pages import (
+    ADDRESS,
+    blocks,
+    create_classes_of_the_guides,
+    follow_a_guide,
+    provide_library,
+    uses_library,
+)
 from tests.support.paths import ROOT
 from tests.support.tools import run_python
 
@@ -51,10 +58,10 @@ def test_the_tutorial_prints_what_it_shows(url, tmp_path, monkeypatch):
 def test_a_guide_prints_what_it_shows(page, url, models_url, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     if uses_library(page):
-        schema = tmp_path / "library.schema.json"
-        schema.write_text(json.dumps(guide_models.library_schema(models_url)))
+        schema = tmp_path / "passages.schema.json"
+        schema.write_text(json.dumps(guide_models.passages_schema(models_url)))
         provide_library(tmp_path, monkeypatch, schema)
         with weaviate.Client(url) as client:
-            client.schema.create(str(schema))
+            create_classes_of_the_guides(client, schema)
 
     follow_a_guide(page, url, capsys)

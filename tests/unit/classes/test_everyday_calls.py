@@ -111,6 +111,24 @@ def test_counts_are_ints_also_if_only_other_metrics_are_selected(client):
     assert (empty.count, empty[ranks], empty[names]) == (0, 0, [])
 
 
+def test_an_aggregate_without_metrics_counts(client):
+    query = client.query.aggregate(Category)
+
+    (row,), (empty,) = query.do(), query.copy().with_where(Category.rank > 5).do()
+
+    assert (row.count, row.to_dict(), empty.count) == (1, {"meta": {"count": 1}}, 0)
+    assert query.build() == "{Aggregate{Category{meta{count}}}}"
+
+
+def test_an_aggregate_that_has_counted_shows_only_the_metrics_that_it_gets_later(client):
+    query = client.query.aggregate(Category)
+    query.do()
+
+    (row,) = query.with_fields(Category.rank.agg.count).do()
+
+    assert row.to_dict() == {"rank": {"count": 1}}
+
+
 def test_a_metric_that_was_not_selected_names_the_fix(client):
     (row,) = client.query.aggregate(Category).with_meta_count().do()
 
