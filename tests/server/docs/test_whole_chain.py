@@ -1,0 +1,28 @@
+"""The example of the whole chain runs on a real server. Local mode has no OpenAPI document to generate from."""
+
+import pytest
+
+import weaviate
+from tests.support.paths import ROOT
+from tests.support.tools import run_python
+
+pytestmark = [pytest.mark.tools, pytest.mark.starts_server("1.39")]
+
+
+def class_names(url):
+    with weaviate.Client(url) as client:
+        return {each["class"] for each in client.schema.get()["classes"]}
+
+
+def test_the_builder_and_gql_get_the_same_answer_through_a_generated_package(server):
+    url = server("1.39").url
+    names_before = class_names(url)
+
+    done = run_python("-W", "error", "-m", "examples.whole_chain", url, cwd=ROOT)
+
+    assert done.returncode == 0, done.stderr
+    model, text, from_builder, from_gql = done.stdout.splitlines()[-4:]
+    assert model.startswith("Meta 1.39.")
+    assert text.startswith("{Get{Example_")
+    assert from_builder == from_gql == "[{'title': 'Tides'}]"
+    assert class_names(url) == names_before
