@@ -13,14 +13,14 @@ TYPE_CHECKING_WITH_PYREFLY: Final = False
 
 # As the type of `self`, this hides an overload from ty and pyrefly. For an argument of the type `Any`, ty would find
 # two overloads ambiguous, and no longer check the class of the filter.
-if MYPY:
+if MYPY:  # in mypy, every value fits
     if not TYPE_CHECKING_WITH_PYREFLY:
         class InMypyOrPyright(Protocol): ...
 
-elif TYPE_CHECKING_WITH_PYREFLY or "ty" == "ty":
+elif TYPE_CHECKING_WITH_PYREFLY or "ty" == "ty":  # in ty and pyrefly, no value fits
     class InMypyOrPyright: ...
 
-else:
+else:  # in pyright, every value fits
     class InMypyOrPyright(Protocol): ...
 
 Given = TypeVar("Given", bound=str | float | Decimal | datetime.date | uuid.UUID | None)
