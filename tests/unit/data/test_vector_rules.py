@@ -143,6 +143,7 @@ def test_the_server_deletes_a_vector_only_if_nothing_is_left_to_embed(rules, pat
 @pytest.mark.parametrize(
     ("rules", "patch", "release", "is_sure"),
     [
+        (two_vectors(), holding({"title": "tides"}), (1, 39), True),
         (two_vectors(), holding({"title": "x"}), (1, 24), True),
         (with_other_sources(), holding({"likes": 2}), (1, 24), False),
         (with_other_sources(), holding({"day": DAY}), (1, 24), False),
