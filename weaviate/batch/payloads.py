@@ -19,17 +19,10 @@ if TYPE_CHECKING:
 
 Kind: TypeAlias = Literal["object", "reference"]
 
-_BRACE = ord("{")
-
-
-def is_message(payload: bytes) -> bool:
-    """Return True if a payload is an encoded gRPC message, and False if it is JSON for the REST API."""
-    return not payload or payload[0] != _BRACE
-
 
 def item_of(payload: bytes, kind: Kind) -> JsonObject:
     """Decode a payload to a dict in the format of the REST API. Vectors from a gRPC message have float32 precision."""
-    if not is_message(payload):
+    if payload.startswith(b"{"):  # no message starts so. A `FailedItem`, which users pickle, has only its payload
         json: JsonObject = orjson.loads(payload)
         return json
     item = decode("BatchObject" if kind == "object" else "BatchReference", payload)

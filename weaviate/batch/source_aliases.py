@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 from weaviate._core.arguments import reference_source
 from weaviate._server.catalog import misses_aliases, resolve_all
 from weaviate._server.error_texts import is_source_class_missing
+from weaviate.batch.item_encoding import AS_JSON
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.peer import unless_mock_refuses
 from weaviate.exceptions import WeaviateBaseError
@@ -55,7 +56,7 @@ def from_class(reference: Item, sources: Mapping[str, str]) -> Item:
     sent = reference.json
     property_name = sent["from"].rpartition("/")[2]
     source = reference_source(reference.uuid, sources[reference.class_name], property_name)
-    return replace(reference, payload=encode_json(sent | {"from": source}, "item"))
+    return replace(reference, payload=encode_json(sent | {"from": source}, "item"), form=AS_JSON)
 
 
 def mark_if_alias_moved(

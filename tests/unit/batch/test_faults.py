@@ -11,7 +11,7 @@ from tests.support.stand_ins import AsyncTransport, Clock, ScriptedTransport, an
 from tests.unit.batch.fault_server import TRANSIENT, FaultServer, batch_on
 from weaviate import WeaviateErrorRetryConf
 from weaviate.batch.delivery import Delivery
-from weaviate.batch.items import encode_object
+from weaviate.batch.item_encoding import encode_object
 from weaviate.batch.queue import ItemQueue
 from weaviate.batch.settings import BatchSettings
 from weaviate.batch.sizing import Sizer
@@ -562,7 +562,7 @@ def test_the_rules_run_in_asyncio_too():
     connection = connection_over(AsyncTransport(server), clock=clock, retry=Retry())
     settings = BatchSettings(2.0)
     for id in IDS:
-        queue.add("object", "Article", id, None, encode_object({"n": 1}, "Article", id, None, None)[0])
+        queue.add("object", "Article", id, None, *encode_object({"n": 1}, "Article", id, None, None))
     with queue.changed:
         items = queue.take_next_locked(Sizer(settings), flush=True)
     delivery = Delivery(connection, queue, Sizer(settings), settings, connection.retry_policy)

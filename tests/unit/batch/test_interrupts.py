@@ -9,6 +9,7 @@ from collections import Counter
 import pytest
 
 from weaviate.batch import queue as queue_module
+from weaviate.batch.item_encoding import AS_JSON
 from weaviate.batch.queue import ItemQueue
 
 CHECKS = ("CALL", "RESUME", "JUMP_BACKWARD")
@@ -67,7 +68,7 @@ def interrupt(action, number, module=queue_module):
 
 
 def add(queue, uuid):
-    queue.add("object", "Article", uuid, None, b"x" * 10)
+    queue.add("object", "Article", uuid, None, b"x" * 10, AS_JSON)
 
 
 def take(queue, count):

@@ -12,7 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from weaviate._core.uuids import random_uuid
-from weaviate.batch.items import encode_object, encode_reference
+from weaviate.batch.item_encoding import Form, encode_object, encode_reference
 
 ID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 
@@ -99,13 +99,37 @@ def test_properties_are_sent_exactly(properties):
 
 @given(st.text())
 def test_objects_that_look_like_a_result_are_marked(text):
-    _, plain = encode_object({"a": {"result": {"status": text}}}, "Article", ID, None, None)
-    assert not plain
-    assert encode_object({"a": '"result":{"status":"SUCCESS"}' + text}, "Article", ID, None, None)[1]
+    _, form = encode_object({"a": {"result": {"status": text}}}, "Article", ID, None, None)
+    assert not form.is_plain
+    assert encode_object({"a": '"result":{"status":"SUCCESS"}' + text}, "Article", ID, None, None)[1].is_plain
+
+
+@pytest.mark.parametrize(
+    ("vector", "as_message", "expected"),
+    [
+        (None, False, Form()),
+        (None, True, Form(is_message=True)),
+        ({"plot": [1.0]}, True, Form(is_message=True)),
+        ({"plot": [[1.0], [2.0]]}, True, Form()),
+        ({"plot": np.ones((1, 2))}, True, Form(has_single_row=True)),
+        (np.ones((1, 2)), True, Form(is_message=True)),
+        ({"": [1.0]}, False, Form()),
+        ({"": [1.0], "default": [1.0]}, True, Form(is_message=True)),
+        ({"": [1.0], "plot": [2.0]}, True, Form(has_mixed_vectors=True)),
+        ({"": [1.0], "plot": np.ones((1, 2))}, False, Form(has_single_row=True, has_mixed_vectors=True)),
+    ],
+)
+def test_the_form_of_an_object_follows_from_its_vectors_and_not_from_values_that_look_alike(
+    vector, as_message, expected
+):
+    properties = {"vector": [1.0], "vectors": {"plot": [2.0]}}
+    payload, form = encode_object(properties, "Article", ID, vector, None, as_message=as_message)
+    assert form == expected
+    assert payload.startswith(b"{") != form.is_message
 
 
 def test_references():
-    made = json.loads(encode_reference(ID, "Article", "by", ("Author", ID), "a"))
+    made = json.loads(encode_reference(ID, "Article", "by", ("Author", ID), "a")[0])
     assert made == {
         "from": f"weaviate://localhost/Article/{ID}/by",
         "to": f"weaviate://localhost/Author/{ID}",
@@ -134,7 +158,7 @@ def test_random_uuids_are_of_version_4():
     [
         lambda: encode_object({"a": "b"}, "Article", ID, [0.123456789] * 100, "tenant")[0],
         lambda: encode_object({"a": "b"}, "Article", ID, None, None)[0],
-        lambda: encode_reference(ID, "Article", "by", ("Author", ID), "tenant"),
+        lambda: encode_reference(ID, "Article", "by", ("Author", ID), "tenant")[0],
     ],
 )
 def test_queued_items_take_no_more_memory_than_their_bytes(encode):

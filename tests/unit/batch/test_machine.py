@@ -13,7 +13,8 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, pr
 from tests.support.stand_ins import Clock, connection_over
 from tests.unit.batch.fault_server import FAULTS, FaultServer
 from weaviate.batch.delivery import Delivery
-from weaviate.batch.items import State, encode_object, encode_reference
+from weaviate.batch.item_encoding import encode_object, encode_reference
+from weaviate.batch.items import State
 from weaviate.batch.queue import ItemQueue
 from weaviate.batch.settings import BatchSettings
 from weaviate.batch.sizing import Sizer
@@ -39,17 +40,19 @@ class Batch(RuleBasedStateMachine):
     @rule(number=numbers, tenant=tenants, value=st.integers(0, 999))
     def add_object(self, number, tenant, value):
         uuid = str(UUID(int=number))
-        payload, plain = encode_object(
+        payload, form = encode_object(
             {"value": value}, "Article", uuid, None, tenant, as_message=self.connection.apis.has_messages
         )
-        self.queue.add("object", "Article", uuid, tenant, payload, None, plain)
+        self.queue.add("object", "Article", uuid, tenant, payload, form)
         self.items.append(self.queue._waiting["object"][-1])
 
     @rule(source=numbers, to=numbers, tenant=tenants)
     def add_reference(self, source, to, tenant):
         uuid, target = str(UUID(int=source)), ("Article", str(UUID(int=to)))
-        payload = encode_reference(uuid, "Article", "by", target, tenant, as_message=self.connection.apis.has_messages)
-        self.queue.add("reference", "Article", uuid, tenant, payload, target)
+        payload, form = encode_reference(
+            uuid, "Article", "by", target, tenant, as_message=self.connection.apis.has_messages
+        )
+        self.queue.add("reference", "Article", uuid, tenant, payload, form, target)
         self.items.append(self.queue._waiting["reference"][-1])
 
     @rule(faults=st.lists(st.sampled_from(FAULTS), max_size=6), max_bytes=st.sampled_from([150, 400, 10**9]))
