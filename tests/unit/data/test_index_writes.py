@@ -242,7 +242,7 @@ def test_objects_get_no_write_while_the_index_takes_some_of_them():
     assert (check.repair(), check.patches()) == ({}, [])
 
 
-@pytest.mark.parametrize("busy", [{"vectorQueueSize": 2}, {"status": "INDEXING"}])
+@pytest.mark.parametrize("busy", [{"vectorQueueSize": 2}, {"status": "INDEXING"}, {"status": "LOADING"}])
 def test_an_object_gets_no_write_if_it_enters_the_queue_during_the_check(busy):
     check = Check()
     turns = iter([{}, {}, busy, busy, busy, {}])
