@@ -132,7 +132,7 @@ def test_no_page_only_includes_a_file_of_the_repository(installation):
 
 
 def test_the_pages_about_the_official_client_keep_its_import_name(installation):
-    page = installation.manual / "switching" / "testing-with-v4.md"
+    page = installation.manual / "switching" / "moving-from-v4.md"
 
     assert "from weaviate.classes.config import Configure" in page.read_text("utf-8")
 

@@ -56,7 +56,7 @@ def test_the_fixtures_and_the_context_manager(run_tests):
 
 
 def test_the_examples_of_the_guide_to_testing(run_tests, tmp_path):
-    guide = (ROOT / "docs" / "switching" / "testing-with-v4.md").read_text()
+    guide = (ROOT / "docs" / "switching" / "moving-from-v4.md").read_text()
     for name, code in re.findall(r"```py\n# (\S+)\n(.*?)```", guide, re.DOTALL):
         (tmp_path / name).write_text(code)
 
@@ -65,8 +65,8 @@ def test_the_examples_of_the_guide_to_testing(run_tests, tmp_path):
 
 @pytest.mark.usefixtures("run_tests")
 def test_the_example_with_both_clients(tmp_path):
-    page = (ROOT / "docs" / "switching" / "step-by-step-to-v4.md").read_text()
-    [code] = re.findall(r"```py\n(.*?)```", page, re.DOTALL)
+    page = (ROOT / "docs" / "switching" / "moving-from-v4.md").read_text()
+    [code] = re.findall(r"```py\n(?!# )(.*?)```", page, re.DOTALL)
 
     with command("local") as ports:
         port, grpc_port = ports.split()
