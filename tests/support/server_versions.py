@@ -15,7 +15,7 @@ These changes were read too, and are not imitated. "#N" is https://github.com/we
 * Changes whose exact form is unknown: the limit in the reply to a delete (#13103), a link in errors about memory
   mappings (#12738), the distances with which RQ is rejected, and the deadline of search messages.
 * New features, which a proxy can't supply: generative providers, rerankers and their check for a query, the options of
-  backups, the export and expiry of users, and the action `read_backups`. docs/operations/new-servers.md lists them.
+  backups, the export and expiry of users, and the action `read_backups`. See docs/operations/new-servers.md.
 * Rules whose release is unknown, or of which only the title is known: a patch with a tenant that no longer always
   embeds, the levels that count stopped replicas (#13456), stricter grants of roles (#13775), and the depth of a hybrid
   page (#13405).
