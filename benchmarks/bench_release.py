@@ -33,7 +33,7 @@ from tests.support.stand_ins import answer
 if TYPE_CHECKING:
     from weaviate.connect import Request, Response
 
-LAST_RELEASE = "477eae77"
+LAST_RELEASE = "e915be90"
 VECTORIZER = "text2vec-ollama"
 
 PROPERTIES = [{"name": "title", "dataType": ["text"]}, {"name": "number", "dataType": ["int"]}]

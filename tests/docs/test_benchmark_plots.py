@@ -120,15 +120,16 @@ def test_a_wrong_answer_of_version_4_at_any_distance_is_marked():
 
 
 @pytest.mark.parametrize(
-    ("name", "row"),
+    ("name", "path", "row"),
     [
-        ("hybrid", "a page at depth 100"),
-        ("distant", "100 searches at once, 200 ms away"),
-        ("sorts", "300,000 objects, cheapest first"),
+        ("hybrid", "benchmarks/README.md", "a page at depth 100"),
+        ("distant", "benchmarks/README.md", "100 searches at once, 200 ms away"),
+        ("sorts", "docs/performance.md", "300,000 objects, cheapest first"),
     ],
 )
-def test_the_times_are_those_of_the_recorded_run(name, row):
+def test_the_times_are_those_of_the_recorded_run(name, path, row):
     run = json.loads((recorded_runs.ROOT / f"benchmarks/results/{name}.json").read_text())
-    page = (recorded_runs.ROOT / "docs/performance.md").read_text("utf-8")
+    page = (recorded_runs.ROOT / path).read_text("utf-8")
 
+    assert f"| {row} |" in page
     assert recorded_runs.with_times(page.replace(f"| {row} |", "| outdated |"), run, name) == page
