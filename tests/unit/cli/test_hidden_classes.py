@@ -98,6 +98,18 @@ def test_delete_all_looks_up_no_permissions_without_a_key_or_without_repairs(rol
     assert roles.lookups_of_permissions() == 0
 
 
+@pytest.mark.parametrize(("version", "lookups"), [("1.16", []), ("1.27.27", []), ("1.28.0", ["/v1/schema/Any"])])
+def test_delete_all_makes_no_lookup_on_a_server_from_before_roles(roles, version, lookups):
+    roles.answers = {"/meta": answer(200, {"version": version})}
+    roles.pattern = None
+
+    with weaviate.Client(roles.url, weaviate.AuthApiKey("app")) as client:
+        roles.requests.clear()
+        client.schema.delete_all()
+
+    assert [request.target for request in roles.requests] == ["/v1/schema", *lookups]
+
+
 def test_delete_all_does_not_fail_with_its_lookup(roles, client):
     roles.answers = {"/own-info": answer(503)}
 
