@@ -135,9 +135,9 @@ class DamagedIndex(DisguisedLocalMode):
         store = self.local.server.store  # it would read its clock for each object
         return patch.object(store, "now", return_value=store.now())
 
-    def cut_next_batch(self, lost, name="Note"):
+    def cut_next_batch(self, lost, name="Note", error="ConnectionError"):
         """Store the next batch for a class, leave the uuids `lost` out of the index, and close the connection."""
-        self._cuts.append((name, lost))
+        self._cuts.append((name, lost, error))
 
     def patched(self):
         """Return the uuid of each patch."""
@@ -161,8 +161,9 @@ class DamagedIndex(DisguisedLocalMode):
         if is_batch(request.target) and self._cuts and f'"class":"{self._cuts[0][0]}"' in text:
             with self._one_update_time():
                 send(request)
-            self.gaps.update(self._cuts.pop(0)[1])
-            raise connection_error("the connection was closed", "ConnectionError")
+            _, lost, error = self._cuts.pop(0)
+            self.gaps.update(lost)
+            raise connection_error("the connection was closed", error)
         response = send(request)
         if request.method == "PATCH" and '"vector' in text and self.heals:
             self._index_again(re.search(_UUID, request.target)[0])

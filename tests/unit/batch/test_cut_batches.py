@@ -21,11 +21,15 @@ def _no_waits(monkeypatch):
     skip_waits(monkeypatch)
 
 
+def add_rows(batch, rows):
+    for row in rows:
+        batch.add_data_object({"number": row["number"]}, "Note", row["id"], row["vector"])
+
+
 def write_block(server, rows, **settings):
     client = server.client(retry=QUICK, **settings)
     with client.batch(batch_size=100, dynamic=False, callback=None) as batch:
-        for row in rows:
-            batch.add_data_object({"number": row["number"]}, "Note", row["id"], row["vector"])
+        add_rows(batch, rows)
     return client.batch.failed_objects
 
 
@@ -63,9 +67,10 @@ def test_a_cut_that_has_lost_nothing_is_followed_by_no_write_and_no_probe():
     assert (write_block(server, note_rows(10)), server.patched(), len(server.searches())) == ([], [], 1)
 
 
-def test_an_object_that_stays_out_of_the_index_is_reported_as_failed():
+@pytest.mark.parametrize("error", ["ConnectionError", "ReadTimeout"])
+def test_an_object_that_stays_out_of_the_index_is_reported_as_failed(error):
     server = DamagedIndex()
-    server.cut_next_batch([uid(9)])
+    server.cut_next_batch([uid(9)], error=error)
     server.fault = refusing("PATCH", "/objects")
 
     with pytest.warns(UserWarning, match="not stored"):
@@ -73,6 +78,55 @@ def test_an_object_that_stays_out_of_the_index_is_reported_as_failed():
 
     assert failed.uuid == uid(9)
     assert "a vector index lacks it" in failed.reason
+
+
+def test_the_callback_gets_the_result_of_an_object_that_stays_out_of_the_index():
+    server = DamagedIndex()
+    server.cut_next_batch([uid(1)])
+    server.fault = refusing("PATCH", "/objects")
+    results = []
+
+    with server.client(retry=QUICK).batch(callback=results.extend) as batch:
+        add_rows(batch, note_rows(2))
+
+    stored, failed = results
+    assert (stored["id"], stored["result"]["status"]) == (uid(0), "SUCCESS")
+    assert (failed["id"], failed["properties"]) == (uid(1), {"number": 1})
+    assert "a vector index lacks it" in failed["result"]["errors"]["error"][0]["message"]
+
+
+def test_a_repair_has_the_consistency_level_of_its_batch():
+    server = DamagedIndex()
+    server.cut_next_batch([uid(1)])
+
+    with server.client(retry=QUICK).batch(consistency_level="ONE") as batch:
+        add_rows(batch, note_rows(2))
+
+    levels = [each.target.partition("?")[2] for each in server.requests if each.method == "PATCH"]
+    assert levels == ["consistency_level=ONE"] * 2
+
+
+def test_a_flush_with_a_timeout_names_the_repair_and_does_not_begin_it(caplog):
+    server = DamagedIndex()
+    server.cut_next_batch([uid(1)])
+
+    with server.client(retry=QUICK).batch as batch:
+        add_rows(batch, note_rows(2))
+        batch.flush(timeout=60)
+
+    assert (server.searches(), len(advice(caplog))) == ([], 1)
+
+
+def test_each_block_names_the_repair_again(caplog):
+    server = DamagedIndex()
+    client = server.client(retry=QUICK, repairs=False)
+
+    for _ in range(2):
+        server.cut_next_batch([uid(1)])
+        with client.batch as batch:
+            add_rows(batch, note_rows(2))
+
+    assert len(advice(caplog)) == 2
 
 
 def test_a_block_stops_patching_after_twenty_failures_and_reports_all():
@@ -125,6 +179,23 @@ def test_ctrl_c_during_a_request_names_the_repair(caplog):
     with pytest.raises(KeyboardInterrupt):
         write_block(server, note_rows(10))
     assert len(advice(caplog)) == 1
+
+
+def test_ctrl_c_outside_a_block_names_the_repair_at_once(caplog):
+    def interrupt(request):
+        if is_batch(request.target):
+            raise KeyboardInterrupt
+
+    server = DamagedIndex()
+    server.fault = interrupt
+    batch = server.client().batch
+    add_rows(batch, note_rows(2))
+
+    with pytest.raises(KeyboardInterrupt):
+        batch.flush()
+
+    assert len(advice(caplog)) == 1
+    batch.empty_objects()
 
 
 # At the end of an import
