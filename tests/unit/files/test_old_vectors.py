@@ -44,6 +44,16 @@ def test_an_old_vector_adds_no_property_to_an_existing_class(client, caplog):
     assert "vector is left out" in caplog.text
 
 
+@pytest.mark.parametrize(("options", "vector"), [({}, [1, 2]), ({"vector": [[3, 4]]}, [3, 4])])
+def test_an_edited_export_keeps_its_old_vectors_unless_new_ones_are_passed(client, options, vector):
+    client.batch.import_objects([{"title": "Tides"}], "Note", vector=[[1, 2]])
+    edited = client.data_object.export("Note", vectors=True).to_pandas().assign(title="Bread")
+
+    client.batch.import_objects(edited, "Note", **options)
+
+    assert stored(client) == [({"title": "Bread"}, vector)]
+
+
 def test_an_edited_typed_object_keeps_its_own_vector_and_is_embedded_again():
     modules = {"own": "none", "text": "text2vec-openai"}
     vectors = {name: {"vectorizer": {module: {}}, "vectorIndexType": "hnsw"} for name, module in modules.items()}

@@ -248,6 +248,24 @@ def test_other_forms_of_a_missing_key(books, rows, uuid):
     assert (result.stored, result.rows_without_key) == (2, (0,))
 
 
+def test_each_run_adds_another_object_for_the_key_none(books):
+    rows = [{"sku": "a", "title": "Eels"}, {"sku": None, "title": "Reefs"}]
+
+    books.load(rows, uuid="sku")
+    books.load(rows, uuid="sku")
+
+    assert sorted(item["properties"]["title"] for item in books.objects().values()) == ["Eels", "Reefs", "Reefs"]
+
+
+def test_an_update_applies_all_rows_with_the_same_key_in_order(books):
+    books.load([{"sku": "a", "title": "Eels", "pages": 1}], uuid="sku")
+    rows = [{"sku": "a", "title": "Reefs", "pages": 2}, {"sku": "a", "title": "Tides"}]
+
+    books.client.batch.update_objects("Book", rows, uuid="sku")
+
+    assert [item["properties"] for item in books.objects().values()] == [{"sku": "a", "title": "Tides", "pages": 2}]
+
+
 def test_rows_without_any_key_are_not_reported(books, caplog):
     assert (books.load([{"title": "a"}]).without_key, caplog.text) == (0, "")
 
