@@ -20,7 +20,7 @@ TYPE = "$type"
 
 
 class TextForm(NamedTuple):
-    """How the values of a type become a text, and come back."""
+    """The conversion of one type of value to a text, and back."""
 
     type: type[object]
     write: Callable[[Any], str]
