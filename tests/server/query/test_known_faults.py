@@ -673,6 +673,21 @@ def test_the_shards_of_a_class_with_an_inactive_tenant(client, make_class, check
     check(faults.SHARDS_WITH_INACTIVE_TENANT, lists_the_active_shard, right=True)
 
 
+@pytest.mark.filterwarnings("ignore:.*not stored")
+def test_a_rejected_reference_of_a_batch_leaves_its_unknown_property_until_a_replace(client, make_class, back_end):
+    name = make_class(prop("n", "int"))
+    for n in 0, 1:
+        client.data_object.create({"n": n}, name, uid(n))
+
+    with client.batch(callback=None) as batch:
+        batch.add_reference(uid(0), name, "nope", uid(1), name)
+
+    assert len(batch.failed_references) == 1
+    assert ("nope" in client.data_object.get_by_id(uid(0), class_name=name)["properties"]) != back_end.is_local
+    client.data_object.replace({"n": 0}, name, uid(0))
+    assert client.data_object.get_by_id(uid(0), class_name=name)["properties"] == {"n": 0}
+
+
 WITH_NULL_AND_LENGTH = {"indexNullState": True, "indexPropertyLength": True}
 
 
