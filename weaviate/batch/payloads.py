@@ -21,8 +21,11 @@ Kind: TypeAlias = Literal["object", "reference"]
 
 
 def item_of(payload: bytes, kind: Kind) -> JsonObject:
-    """Decode a payload to a dict in the format of the REST API. Vectors from a gRPC message have float32 precision."""
-    if payload.startswith(b"{"):  # no message starts so. A `FailedItem`, which users pickle, has only its payload
+    """Decode a payload to a dict in the format of the REST API. Vectors from a gRPC message have float32 precision.
+
+    The first byte tells the format, because a `FailedItem` has only its payload. A message never starts with a brace.
+    """
+    if payload.startswith(b"{"):
         json: JsonObject = orjson.loads(payload)
         return json
     item = decode("BatchObject" if kind == "object" else "BatchReference", payload)
