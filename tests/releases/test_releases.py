@@ -118,8 +118,8 @@ def run_page(tmp_path_factory, monkeypatch, capsys, caplog):
         monkeypatch.chdir(tmp_path_factory.mktemp(page.stem))
         with serve_with_stand_ins() as server:
             if uses_library(page):
+                monkeypatch.syspath_prepend(page.parent)  # it has `passages`, and may have another `library`
                 monkeypatch.syspath_prepend(folder_of_library(page))
-                monkeypatch.syspath_prepend(page.parent)
                 monkeypatch.delitem(sys.modules, "library", raising=False)
                 monkeypatch.delitem(sys.modules, "passages", raising=False)
             if uses_library(page) or page.name == "upgrading.md":  # its program checks a class that the reader has
