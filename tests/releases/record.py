@@ -1,9 +1,8 @@
 """Write the folder of a release: what programs and files of the installed version look like.
 
-    python tests/releases/record.py tests/releases/0.3.0
+    python tests/releases/record.py tests/releases/0.23.0
 
-`scripts/release` does it. A folder is never edited afterwards, but programs may be added to it.
-A file that an earlier release has too becomes a line in the folder's `repeated.txt`.
+`scripts/release` does it. The files are never edited afterward.
 """
 
 from __future__ import annotations
@@ -16,13 +15,13 @@ import subprocess
 import sys
 import tarfile
 import tempfile
+from contextlib import chdir
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 RUNNABLE = re.compile(r"^```python\n", re.M)
 BLOCK = re.compile(r"^(`{3,}) *(?P<kind>.*)\n(?:.*\n)*?\1\n", re.M)
 TASK_TABLE = re.compile(r"^\| task \| \w+ \|\n(?:\|.*\n)+", re.M)
-MODULE_OPTIONS = ("classes --strict", "--client")
 WRITER = """
 import itertools, weaviate
 client = weaviate.Client(path="killed.db")
@@ -33,30 +32,26 @@ for number in itertools.count():
 
 
 def record(folder: Path, checkout: Path) -> None:
-    """Write everything that later versions must be able to read and run."""
+    """Write the programs that the next release must run, and the data that every later one must open."""
     from public_names import public_names, rest_names
-    from repeats import store_once
 
     folder.mkdir(parents=True, exist_ok=True)
     subprocess.run([sys.executable, HERE / "imports" / "import_inputs.py", folder], check=True)
     folder.joinpath("public.txt").write_text("\n".join(public_names()) + "\n")
     folder.joinpath("rest.txt").write_text("\n".join(rest_names()) + "\n")
     codegen("classes", "--client", "--schema", HERE / "library.schema.json", "--out", folder / "library.py")
-    subprocess.run([sys.executable, HERE / "stored_pickles.py", folder], check=True)
     record_pages(folder, checkout)
-    with tempfile.TemporaryDirectory() as temporary:
-        os.chdir(temporary)
-        found = store()
-        folder.joinpath("stored.json").write_text(json.dumps(found, indent=1, sort_keys=True) + "\n")
-        pack(folder / "stored.tar.xz")
-    with tempfile.TemporaryDirectory() as temporary:
-        os.chdir(temporary)
+    with tempfile.TemporaryDirectory() as temporary, chdir(temporary):
         snapshots = checkout / "codegen" / "snapshots"
         codegen("rest", "--spec", newest(snapshots, "openapi"), "--out", "my_rest", "--document", "openapi.json")
         document = newest(snapshots, "graphql")
         codegen("graphql", "--introspection", document, "--out", "my_graphql", "--document", document.name)
         pack(folder / "packages.tar.xz")
-    store_once(folder.parent)
+    # This comes last, because `scripts/release` takes a folder with this archive for complete.
+    with tempfile.TemporaryDirectory() as temporary, chdir(temporary):
+        found = store()
+        Path("stored.json").write_text(json.dumps(found, indent=1, sort_keys=True) + "\n")
+        pack(folder / "stored.tar.xz")
 
 
 def record_pages(folder: Path, checkout: Path) -> None:
@@ -72,12 +67,10 @@ def record_pages(folder: Path, checkout: Path) -> None:
     schema = shutil.copy(checkout / "docs" / "library.schema.json", pages)
     pages.joinpath("strict").mkdir(exist_ok=True)
     codegen("classes", "--client", "--strict", "--schema", schema, "--out", pages / "strict" / "library.py")
-    pages.joinpath("strict", "library.pyi").unlink()  # the examples are run, and not type-checked
     pages.joinpath("one_file").mkdir(exist_ok=True)
     codegen("classes", "--strict", "--schema", schema, "--out", pages / "one_file" / "library.py")
-    for source in checkout.glob("docs/passages.schema.json"):  # before 0.23.0, its class was part of `library`
-        schema = shutil.copy(source, pages)
-        codegen("classes", "--strict", "--schema", schema, "--out", pages / "passages.py")
+    schema = shutil.copy(checkout / "docs" / "passages.schema.json", pages)
+    codegen("classes", "--strict", "--schema", schema, "--out", pages / "passages.py")
 
 
 def reduced(page: Path) -> str:
@@ -88,9 +81,9 @@ def reduced(page: Path) -> str:
     elif page.name == "cheat-sheet.md":
         parts = TASK_TABLE.findall(text) + code_blocks(text, "json", "sh")
     else:
-        # By these options, the tests choose the generated module that the page imports.
-        options = [f"<!-- The page mentions `{option}`. -->\n" for option in MODULE_OPTIONS if option in text]
-        parts = options + code_blocks(text, "python")
+        # By this option, the tests choose the generated module that the page imports.
+        option = ["<!-- The page mentions `--client`. -->\n"] if "--client" in text else []
+        parts = option + code_blocks(text, "python")
     return "\n".join(parts)
 
 
@@ -139,5 +132,4 @@ def pack(archive: Path) -> None:
 
 
 if __name__ == "__main__":
-    checkout = Path(sys.argv[2] if len(sys.argv) > 2 else HERE.parents[1]).resolve()
-    record(Path(sys.argv[1]).resolve(), checkout)
+    record(Path(sys.argv[1]).resolve(), HERE.parents[1])

@@ -36,7 +36,7 @@ def test_the_cheat_sheet_keeps_its_rows_its_schema_and_its_command(tmp_path):
     assert code_of(record, "json", "sh") == code_of(CHEAT_SHEET, "json", "sh")
 
 
-def test_of_the_prose_only_the_options_that_choose_a_module_stay(tmp_path):
+def test_of_the_prose_only_the_option_that_chooses_a_module_stays(tmp_path):
     example = "```python\nimport library\n```\n"
     page = tmp_path / "guide.md"
     page.write_text(f"# Guide\n\nGenerate with `--client`.\n\n```python no-run\nexit()\n```\n\n{example}")
