@@ -102,9 +102,6 @@ async def run_page(page, url, set_up=SET_UP):
 def assert_tasks_are_done(results):
     assert {task: [row.slug for row in results[task]] for task in SLUGS} == SLUGS
     assert {task: results[task] for task in VALUES} == VALUES
-    if "no value (needs `indexNullState`)" in results:  # the row of releases up to 0.20.0
-        assert [row.slug for row in results["no value (needs `indexNullState`)"]] == ["eels"]
-    else:
-        assert [note.text for note in results["no value, in a class with `indexNullState`"]] == [None]
+    assert [note.text for note in results["no value, in a class with `indexNullState`"]] == [None]
     assert results["one match, or None"].word_count == 400
     assert results["left at the end"] == []

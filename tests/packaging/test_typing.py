@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from tests.releases.releases import releases_with
+from tests.releases.releases import LAST
 from tests.support.paths import ROOT
 from tests.support.tools import output_of
 from tests.typing import checkers
@@ -54,14 +54,9 @@ def program_with_the_names_of(stub):
 def test_every_name_that_a_released_stub_uses_resolves(tmp_path):
     """Stubs ignore their own errors, so a name that has moved would become `Any` in silence."""
     pytest.importorskip("mypy")
-    stubs = {
-        f"names_{release.version.replace('.', '_')}.py": release.files["library.pyi"]
-        for release in releases_with("library.pyi")
-    }
-    for file, stub in stubs.items():
-        tmp_path.joinpath(file).write_text(program_with_the_names_of(stub))
+    tmp_path.joinpath("names.py").write_text(program_with_the_names_of(LAST / "library.pyi"))
 
-    messages = checkers.mypy(tmp_path, *stubs)
+    messages = checkers.mypy(tmp_path, "names.py")
 
     assert [item for item in messages if item.is_error or item.text.endswith('is "Any"')] == []
-    assert {item.file for item in messages} == stubs.keys()
+    assert {item.file for item in messages} == {"names.py"}

@@ -1,4 +1,4 @@
-"""Calls for the plain and the strict stub of 0.6.0. Type checkers report the marked lines, and no other."""
+"""Calls for the modules and stubs of the last release. Type checkers report the marked lines, and no other."""
 
 from datetime import UTC, datetime
 from typing import assert_type

@@ -36,7 +36,7 @@ def record(folder: Path, checkout: Path) -> None:
     from public_names import public_names, rest_names
 
     folder.mkdir(parents=True, exist_ok=True)
-    subprocess.run([sys.executable, HERE / "imports" / "import_inputs.py", folder], check=True)
+    subprocess.run([sys.executable, HERE / "import_inputs.py", folder], check=True)
     folder.joinpath("public.txt").write_text("\n".join(public_names()) + "\n")
     folder.joinpath("rest.txt").write_text("\n".join(rest_names()) + "\n")
     codegen("classes", "--client", "--schema", HERE / "library.schema.json", "--out", folder / "library.py")

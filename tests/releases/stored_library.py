@@ -1,6 +1,6 @@
 """A small library with all data types: how a release writes it, and everything that a client reads of it.
 
-Every release runs this file, so it uses only what 0.1.0 had. What a later release adds goes into a file of its own.
+The archives of all releases have what `read` returned then, so its keys and queries must stay.
 """
 
 from __future__ import annotations

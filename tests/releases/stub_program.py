@@ -1,4 +1,4 @@
-"""Calls that mypy accepts with the stub of every release from 0.5.0 on. It is checked, and not run."""
+"""Calls that mypy accepts with the stub of the last release. It is checked, and not run."""
 
 from collections.abc import Callable
 from typing import ParamSpec, TypeVar

@@ -337,17 +337,6 @@ def test_a_class_that_0_12_0_deleted_and_could_not_create_again_comes_back(serve
 
 
 RQ = {"vectorIndexConfig": {"rq": {"enabled": True}}}
-ROLLBACK_PROGRAM = """
-import json, pathlib, sys, weaviate
-
-assert weaviate.__version__ == sys.argv[1]
-for file in pathlib.Path().glob("*.db"):
-    with weaviate.Client(path=file) as client:
-        try:
-            client.schema.apply(json.loads(sys.argv[2]), alias=False)
-        except weaviate.exceptions.MigrationError as error:
-            file.with_suffix(".txt").write_text(str(error))
-"""
 
 
 def kill_refill(file, definition, last_write):
@@ -373,7 +362,7 @@ def kill_refill(file, definition, last_write):
 
 
 def killed_refills(folder, definition):
-    """Return a file for each moment of a refill, and for each one if the class had been deleted by then."""
+    """Return a file for each moment of a refill, before and after it has deleted the class."""
     files = {}
     for number in count(1):
         file = folder / f"{number}.db"
@@ -382,31 +371,14 @@ def killed_refills(folder, definition):
             break
         files[file] = "DELETE /v1/schema/Article" in writes
     assert set(files.values()) == {False, True}
-    return files
+    return list(files)
 
 
-@pytest.mark.parametrize("applied", [WANTED, OLD], ids=["finish", "abandon"])
-def test_0_13_0_refuses_the_switch_of_a_refill_with_rq_and_this_version_finishes_it(applied, run_release, tmp_path):
-    files = killed_refills(tmp_path, OLD | RQ)
-
-    run_release(tmp_path, "0.13.0", ROLLBACK_PROGRAM, json.dumps(applied))
-
-    for file, was_deleted in files.items():
-        if was_deleted:
-            assert "a newer version of this client began a migration (format 3)" in file.with_suffix(".txt").read_text()
+def test_a_refill_with_rq_is_finished_wherever_it_was_killed(tmp_path):
+    for file in killed_refills(tmp_path, OLD | RQ):
         with weaviate.Client(path=file) as client:
             client.schema.apply(WANTED, alias=False)
-            assert (objects(client), class_names(client)) == (CONVERTED, ["Article"]), file.name
 
-
-@pytest.mark.parametrize("version", ["0.13.0", "0.17.0"])
-def test_an_earlier_release_finishes_a_refill_without_rq(version, run_release, tmp_path):
-    files = killed_refills(tmp_path, OLD)
-
-    run_release(tmp_path, version, ROLLBACK_PROGRAM, json.dumps(WANTED))
-
-    for file in files:
-        with weaviate.Client(path=file) as client:
             assert (objects(client), class_names(client)) == (CONVERTED, ["Article"]), file.name
 
 

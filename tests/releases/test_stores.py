@@ -1,5 +1,7 @@
 """The stores for frameworks keep their names, and the stored form of the copies that users made of a release."""
 
+import shutil
+
 import pytest
 
 from tests.docs import framework_stores
@@ -11,9 +13,9 @@ pytestmark = pytest.mark.tools
 
 
 @framework_stores.on_each_back_end
-@pytest.mark.parametrize("release", releases_with("stores/store_records.py"), ids=lambda release: release.version)
+@pytest.mark.parametrize("release", releases_with("stores/store_records.py"), ids=lambda release: release.name)
 def test_its_copies_and_the_package_open_the_same_classes(request, settings, release, tmp_path):
-    copies = release.restore(tmp_path / "release") / "stores"
+    copies = shutil.copytree(release / "stores", tmp_path / "stores")
     url = framework_stores.url_of(request, settings)
 
     assert framework_stores.run_checks(HERE / "check_store_copies.py", tmp_path, url, copies) == "9 passed"

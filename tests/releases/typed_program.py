@@ -1,4 +1,4 @@
-"""What programs do with a generated module of typed classes. It runs with the `library.py` of each release."""
+"""What programs do with a generated module of typed classes. It runs with the `library.py` of the last release."""
 
 from pathlib import Path
 from typing import assert_type

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 import pytest
 from weaviate_codegen.cli import main as codegen
 
-from tests.releases.releases import RECORDS
+from tests.releases.releases import LAST
 from tests.typing import checkers
 
 if TYPE_CHECKING:
@@ -132,12 +132,12 @@ def cases(module: str) -> list[Case]:
 
 
 def write_modules(folder: Path) -> None:
-    schema = f"--schema={RECORDS['0.8.0/pages/library.schema.json']}"
+    schema = f"--schema={LAST / 'pages/library.schema.json'}"
     codegen(["classes", "--strict", schema, f"--out={folder / 'one_file.py'}"])
     codegen(["classes", "--strict", "--client", schema, f"--out={folder / 'with_stub.py'}"])
-    shutil.copy(RECORDS["0.9.0/pages/one_file/library.py"], folder / "released_one_file.py")
+    shutil.copy(LAST / "pages/one_file/library.py", folder / "released_one_file.py")
     for suffix in ".py", ".pyi":
-        shutil.copy(RECORDS[f"0.8.0/pages/strict/library{suffix}"], folder / f"released_stub{suffix}")
+        shutil.copy(LAST / f"pages/strict/library{suffix}", folder / f"released_stub{suffix}")
 
 
 @pytest.fixture(scope="module", params=["mypy", "basedpyright", "ty", "pyrefly"])

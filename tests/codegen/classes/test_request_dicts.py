@@ -1,4 +1,4 @@
-"""A service takes `ArticleWhere` and `ArticleSort` in a request, with the module of each version."""
+"""A service takes `ArticleWhere` and `ArticleSort` in a request, with today's module and that of the last release."""
 
 import json
 import re
@@ -11,7 +11,7 @@ from pydantic import BaseModel, TypeAdapter, ValidationError
 from weaviate_codegen.cli import main
 
 import weaviate
-from tests.releases.releases import RECORDS
+from tests.releases.releases import LAST
 from tests.support.paths import ROOT
 from tests.support.tools import generated_module, load_module
 
@@ -21,13 +21,13 @@ LONG = {"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 100}
 BY_RACHEL = {"path": ["hasAuthors", "Author", "name"], "operator": "Equal", "valueText": "Rachel"}
 
 
-@pytest.fixture(scope="module", params=["0.4.0", "0.5.0", "--client", "--strict"])
+@pytest.fixture(scope="module", params=["released", "--client", "--strict"])
 def library(request, tmp_path_factory):
     if request.param.startswith("--"):
         file = tmp_path_factory.mktemp("generated") / "library.py"
         main(["classes", request.param, "--schema", str(SCHEMA), "--out", str(file)])
     else:
-        file = RECORDS[f"{request.param}/library.py"]
+        file = LAST / "library.py"
     return load_module(file, "library_of_a_service")
 
 

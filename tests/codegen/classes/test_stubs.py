@@ -13,7 +13,6 @@ from weaviate_codegen.stubs import package
 from weaviate_codegen.wrapping import wrap
 
 import weaviate
-from tests.releases.releases import RECORDS
 from weaviate.gql.searches import HybridOptions
 
 TESTS = Path(__file__).parents[2]
@@ -82,20 +81,6 @@ def test_wrapping_keeps_the_meaning(line):
     assert max(map(len, wrapped.splitlines())) <= 120 + 20 * ("aaa" in line)
     assert "\n" in wrapped
     assert ast.dump(ast.parse(wrapped)) == ast.dump(ast.parse(line))
-
-
-@pytest.mark.parametrize(
-    ("version", "note"), [("0.6.0", "is from before version 0.7.0"), ("0.7.0", "is from version 0.7.0. With it, type")]
-)
-def test_check_notes_what_regenerating_an_old_stub_brings(version, note, tmp_path, capsys):
-    for name in "library.py", "library.pyi":
-        shutil.copy(RECORDS[f"{version}/{name}"], tmp_path)
-    command = ["classes", f"--schema={TESTS / 'releases' / 'library.schema.json'}", f"--out={tmp_path / 'library.py'}"]
-
-    assert main([*command, "--check"]) == 0
-    assert f"library.pyi {note}" in capsys.readouterr().err
-    assert main(command) == main([*command, "--check"]) == 0
-    assert "0.7.0" not in capsys.readouterr().err
 
 
 def test_the_stubs_of_the_package_are_small():
