@@ -76,7 +76,8 @@ def set_shard(client, name, tenant, status):
 def wait_for_vectors(client, name):
     """Wait until an index that is filled in the background has all vectors."""
     for _ in range(600):
-        if not any(shard.get("vectorQueueSize") for shard in client.schema.get_class_shards(name)):
+        shards = client.schema.get_class_shards(name)  # only 1.24 fills `vectorQueueSize`
+        if not any(shard.get("vectorQueueSize") or shard.get("status") == "INDEXING" for shard in shards):
             return
         time.sleep(0.05)
     raise AssertionError("the vector index is not filled")

@@ -106,7 +106,7 @@ class DamagedIndex(DisguisedLocalMode):
     * `unlisted`: no filter finds these uuids, as after a crash of the server.
     * `island`: the uuids that a search finds if it starts near one of them, or near one of `shore`. The first is the
       node that has begun the island. While it is there, an object of either kind that gets a new vector joins it.
-    * `queue`: a function that returns the number of queued vectors.
+    * `queue`: a function that returns the number of queued vectors. Each request for the shards calls it.
     * `fault`: a function that may return a response in place of the server's, or raise.
     """
 
@@ -117,6 +117,7 @@ class DamagedIndex(DisguisedLocalMode):
         self.gaps, self.unlinked, self.shore, self.island = set(), set(), set(), []
         self.unlisted = set()
         self.queue = lambda: 0
+        self._queue_length = 0
         self.fault = lambda _: None
         self.heals = True
         self._cuts = []
@@ -167,9 +168,20 @@ class DamagedIndex(DisguisedLocalMode):
         response = send(request)
         if request.method == "PATCH" and '"vector' in text and self.heals:
             self._index_again(re.search(_UUID, request.target)[0])
-        if "/shards" in request.target and request.method == "GET" and response.status_code == 200:
-            queue = self.queue()
-            return answer(200, [shard | {"vectorQueueSize": queue} for shard in response.json()])
+        if request.method == "GET" and response.status_code == 200:
+            return self._with_queue(request, response)
+        return response
+
+    def _with_queue(self, request, response):
+        """The list of shards shows only that there is a queue. The status of the nodes has its length."""
+        if "/shards" in request.target:
+            self._queue_length = self.queue()
+            busy = {"status": "INDEXING"} if self._queue_length else {}
+            return answer(200, [shard | busy for shard in response.json()])
+        if request.target.startswith("/v1/nodes/") and self._queue_length:
+            (node,) = response.json()["nodes"]
+            busy = {"vectorIndexingStatus": "INDEXING", "vectorQueueLength": self._queue_length}
+            return answer(200, {"nodes": [node | {"shards": [shard | busy for shard in node.get("shards") or ()]}]})
         return response
 
     def _index_again(self, uuid):
@@ -217,3 +229,4 @@ def skip_waits(monkeypatch):
     """Let a check confirm its gaps at once."""
     monkeypatch.setattr("weaviate.data.index_gaps._QUIET_SECONDS", 0.0)
     monkeypatch.setattr("weaviate.data.index_gaps._POLL_SECONDS", 0.0)
+    monkeypatch.setattr("weaviate.data.index_queue._POLL_SECONDS", 0.0)

@@ -283,7 +283,7 @@ def test_vectors_are_indexed_after_waiting_for_it(server, version, shards):
         batch.wait_for_vector_indexing(shards)
 
         (shard,) = client.schema.get_class_shards("Queued")
-        assert shard["vectorQueueSize"] == 0
+        assert shard["status"] == "READY"
         near = client.query.get("Queued", "number").with_near_vector({"vector": [0, 1]}).with_limit(1)
         assert near.do() == {"data": {"Get": {"Queued": [{"number": 0}]}}}
 

@@ -226,7 +226,7 @@ NODE_IS_DOWN = nodes(0, status="UNAVAILABLE", shards=None)
         ([WITHOUT_QUEUE], []),
         ([nodes(0, 7, tenant="other")], []),
         ([BUSY, BUSY, READY], [0.25, 0.25]),
-        ([status("INDEXING"), status("LOADING"), status("LAZY_LOADING")], [0.25, 0.25]),
+        ([status("INDEXING"), status("LOADING"), status("READY")], [0.25, 0.25]),
         ([CUT, CUT, READY], [2.0, 4.0]),
         ([NODE_IS_DOWN, READY], [2.0]),
     ],

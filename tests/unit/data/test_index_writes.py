@@ -9,7 +9,8 @@ from tests.support.cut_writes import NOTES, DamagedIndex, note_rows, refusing
 from tests.support.definitions import uid
 from tests.support.stand_ins import Clock, answer, connection_over
 from weaviate.connect.transport import connection_error
-from weaviate.data.index_gaps import IndexGaps, QueuedVectorsError, UnconfirmedGapsError, _nudged
+from weaviate.data.index_gaps import IndexGaps, _nudged
+from weaviate.data.index_queue import QueuedVectorsError, UnconfirmedGapsError
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 FLAT = NOTES | {"vectorIndexType": "flat"}
