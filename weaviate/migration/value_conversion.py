@@ -17,7 +17,7 @@ from weaviate._core.definitions import (
     section,
     vector_title,
 )
-from weaviate._core.objects import ObjectContent, stored_date, vectors_of
+from weaviate._core.objects import ObjectContent, stored_date, writable_vectors
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -41,7 +41,8 @@ class LossyValueError(ValueError):
 class ObjectConverter:
     """Converts objects of the class `old` to fit the class `new`.
 
-    `vectors` maps the new name of each vector to copy to its old name. Other vectors are left out.
+    `vectors` maps the new name of each vector to copy to its old name. Other vectors are left out, and so are those
+    that the server is dropping from `old`.
     """
 
     old: JsonObject
@@ -55,7 +56,7 @@ class ObjectConverter:
 
         Raises `LossyValueError` if a value can't be converted without loss.
         """
-        stored = vectors_of(item)
+        stored = writable_vectors(item, self.old)
         vectors = {new: stored[old] for new, old in self.vectors.items() if old in stored}
         for name in self._reshaped.intersection(vectors):
             _check_shape(name, vectors[name], is_multi_vector=name in multi_vector_names(self.new))
