@@ -39,6 +39,7 @@ def not_loaded(client):
 
 
 @pytest.mark.parametrize("version", since("1.30", usually=["1.30", "1.39"]))
+@pytest.mark.usefixtures("cached_release")
 def test_a_wait_covers_tenants_that_are_not_loaded_and_ends_for_an_empty_one(version, tmp_path):
     with running(version, tmp_path, QUEUE_SCHEDULER_INTERVAL="1h") as (client, _):
         client.schema.create_class({"class": "Lazy", "vectorizer": "none", "multiTenancyConfig": {"enabled": True}})
@@ -65,6 +66,7 @@ def test_a_wait_covers_tenants_that_are_not_loaded_and_ends_for_an_empty_one(ver
 
 
 @pytest.mark.parametrize("version", since("1.30", usually=["1.30", "1.39"]))
+@pytest.mark.usefixtures("cached_release")
 def test_a_wait_ends_for_the_empty_shards_of_a_class_without_tenants(version, tmp_path):
     with running(version, tmp_path, LAZY_LOAD_SHARD_COUNT_THRESHOLD="0") as (client, url):
         client.schema.create_class({"class": "Lazy", "vectorizer": "none", "shardingConfig": {"desiredCount": 3}})
