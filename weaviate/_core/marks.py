@@ -13,6 +13,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.arguments import split_namespace
 from weaviate._core.definitions import section
 
 if TYPE_CHECKING:
@@ -47,7 +48,9 @@ def copy_mark(request: str, name: str) -> str:
 
 def marks_of(definition: Mapping[str, Any]) -> list[str]:
     """Return the marks that `schema.apply` stored in a class's stopword removals, if they name this class."""
-    return [word for word in _removals(definition) if _is_mark(word) and word.endswith(f"={definition.get('class')}")]
+    # A user of a namespace writes the marks, so their names lack the prefix that an operator sees.
+    _, name = split_namespace(str(definition.get("class")))
+    return [word for word in _removals(definition) if _is_mark(word) and word.endswith(f"={name}")]
 
 
 def marked_alias(definition: Mapping[str, Any]) -> str | None:
@@ -56,7 +59,10 @@ def marked_alias(definition: Mapping[str, Any]) -> str | None:
     Return None if the definition records no alias.
     """
     marks = [word for word in marks_of(definition) if word.startswith(_ALIAS)]
-    return marks[0].removeprefix(_ALIAS).partition("=")[0] if marks else None
+    if not marks:
+        return None
+    prefix, _ = split_namespace(definition["class"])
+    return prefix + marks[0].removeprefix(_ALIAS).partition("=")[0]
 
 
 def with_marks(definition: JsonObject, marks: Iterable[str]) -> JsonObject:
