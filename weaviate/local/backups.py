@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 import orjson
 
+from weaviate.backup.class_choice import matches, patterns_among
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.local.exchange import VERSION, LocalResponse, Refusal
 from weaviate.local.json_values import mapping, sequence
@@ -103,9 +104,14 @@ def _choose_classes(body: Mapping[str, Any], existing: Iterable[str]) -> list[st
         raise Refusal("a request can't have both include and exclude")
     if len(set(include)) < len(include):
         raise Refusal(f"include has a class twice: {', '.join(include)}")
-    if unknown := [name for name in include if name not in existing]:
+    patterns = patterns_among(include)
+    named = [name for name in include if name not in patterns]
+    if unknown := [name for name in named if name not in existing]:
         raise Refusal(f"classes that do not exist: {', '.join(unknown)}")
-    chosen = include or [name for name in existing if name not in exclude]
+    if include:  # if only patterns are given and none matches, a server takes all classes, which nobody means
+        chosen = named + [name for name in existing if name not in named and matches(name, patterns)]
+    else:
+        chosen = [name for name in existing if not matches(name, exclude)]
     if not chosen:
         raise Refusal("there are no classes to back up or restore")
     return chosen

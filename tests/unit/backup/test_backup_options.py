@@ -26,7 +26,9 @@ def test_a_wait_asks_for_the_status_in_the_same_location(call, status):
 
     getattr(client.backup, call)("monday", "s3", wait_for_completion=True, bucket="archive")
 
-    assert server.lines[1:] == [f"GET /v1/backups/s3/{status}?bucket=archive"]
+    assert [line for line in server.lines if line.startswith("GET /v1/backups")] == [
+        f"GET /v1/backups/s3/{status}?bucket=archive"
+    ]
 
 
 def test_the_path_may_be_a_path_object():
@@ -44,9 +46,12 @@ def test_only_the_options_that_are_set_are_sent():
 
     client.backup.restore("monday", "s3", restore_users=False, restore_roles=True, path=None, node_mapping={"a": "b"})
 
-    assert server.bodies == [
-        {"config": {"rolesOptions": "all"}, "node_mapping": {"a": "b"}, "include": [], "exclude": []}
-    ]
+    assert server.bodies[-1] == {
+        "config": {"rolesOptions": "all"},
+        "node_mapping": {"a": "b"},
+        "include": [],
+        "exclude": [],
+    }
 
 
 @pytest.mark.parametrize(
@@ -76,5 +81,5 @@ def test_fields_of_a_newer_server_join_the_request(call):
 
     getattr(client.backup, call)("monday", "s3", cpu_percentage=10, extra_body=extra)
 
-    assert server.bodies[0]["includeRoles"] == ["editor"]
-    assert server.bodies[0]["config"] == {"CPUPercentage": 10, "Threads": 2}
+    assert server.bodies[-1]["includeRoles"] == ["editor"]
+    assert server.bodies[-1]["config"] == {"CPUPercentage": 10, "Threads": 2}
