@@ -7,11 +7,13 @@ from typing import TYPE_CHECKING
 import pytest
 
 import weaviate
+from tests.server.roles_guide import SETTINGS
 from tests.server.text_model import MODULE, serving_model
 from tests.support import copied_library
 from tests.support.indexes import assert_searchable
 from tests.support.servers import NEWEST
 from weaviate.cli.command_line import main
+from weaviate.rbac import Permissions
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -60,16 +62,77 @@ def test_hashes_of_blobs_are_not_copied(server: ServerFactory, capsys: pytest.Ca
     with weaviate.Client(source) as old, weaviate.Client(target) as new:
         try:
             old.schema.create_class({"class": "CopiedCover", "properties": properties})
+            copy = ["copy", "--from", source, "--to", target, "--class", "CopiedCover"]
+            without_objects = main(copy)
             old.data_object.create({"title": "Tides", "cover": "YWJj"}, "CopiedCover")
 
-            status = main(["copy", "--from", source, "--to", target, "--class", "CopiedCover"])
+            unasked, accepted = main(copy), main([*copy, "--accept", "hashes"])
 
             assert [item["properties"] for item in new.data_object.iterate("CopiedCover")] == [{"title": "Tides"}]
         finally:
             for client in (old, new):
                 client.schema.delete_class("CopiedCover")
-    assert status == 0
-    assert "CopiedCover.cover stays empty: the server has only the hashes of these blobs\n" in capsys.readouterr().err
+    assert (without_objects, unasked, accepted) == (0, 1, 0)
+    assert "because the source has only their hashes: CopiedCover.cover." in capsys.readouterr().out
+
+
+def test_an_alias_is_copied_unless_the_target_is_too_old(target: Server, tmp_path: Path) -> None:
+    source = str(tmp_path / "source.db")
+    with weaviate.Client(path=source) as client:
+        client.data_object.create({"name": "Ann"}, "CopiedAuthor")
+        client.alias.create("CopiedWriter", "CopiedAuthor")
+    copy = ["copy", "--from", source, "--to", target.url]
+
+    statuses = main(copy), main([*copy, "--accept", "aliases"])
+
+    if target.version < "1.32":
+        assert statuses == (1, 0)
+        return
+    with weaviate.Client(target.url) as client:
+        found = [item["properties"] for item in client.data_object.iterate("CopiedWriter")]
+        client.alias.delete("CopiedWriter")
+    assert (statuses, found) == ((0, 0), [{"name": "Ann"}])
+
+
+@pytest.mark.starts_server("1.39")
+def test_a_key_at_the_target_needs_the_permission_to_create_aliases(
+    server: ServerFactory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    source, target = str(tmp_path / "source.db"), server("1.39", SETTINGS).url
+    with weaviate.Client(path=source) as client:
+        client.data_object.create({"name": "Ann"}, "Author")
+        client.alias.create("Writer", "Author")
+    copy = ["copy", "--from", source, "--to", target, "--to-api-key-env", "KEY"]
+    actions = {"create": True, "read": True, "update": True}
+
+    with weaviate.Client(target, weaviate.AuthApiKey("root-key")) as admin:
+        admin.roles.create("copier", Permissions.classes("*", **actions) + Permissions.data("*", **actions))
+        monkeypatch.setenv("KEY", admin.users.create("copier"))
+        admin.users.assign_roles("copier", "copier")
+        without = main(copy)
+        admin.roles.add_permissions("copier", Permissions.aliases("*", create=True))
+
+        assert (without, main(copy), main(copy)) == (1, 0, 0)
+        assert admin.alias.exists("Writer")
+
+
+@pytest.mark.starts_server("1.30")
+def test_a_target_that_is_too_old_for_an_analyzer_needs_any_definition(
+    server: ServerFactory, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    source, target = str(tmp_path / "source.db"), server("1.30").url
+    name = {"name": "name", "dataType": ["text"], "textAnalyzer": {"asciiFold": True}}
+    with weaviate.Client(path=source) as client:
+        client.schema.create_class({"class": "CopiedShop", "properties": [name]})
+        client.data_object.create({"name": "café"}, "CopiedShop")
+    copy = ["copy", "--from", source, "--to", target]
+
+    statuses = [main(copy), main(copy), main([*copy, "--any-definition"])]
+
+    with weaviate.Client(target) as client:
+        client.schema.delete_class("CopiedShop")
+    assert statuses == [2, 2, 0]
+    assert "the target is too old for settings of CopiedShop" in capsys.readouterr().err
 
 
 @pytest.mark.starts_server("1.39")
