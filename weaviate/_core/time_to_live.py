@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import time
+from numbers import Integral
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import count_text
@@ -35,8 +36,8 @@ class TimeToLive(NamedTuple):
         settings = {key.lower(): value for key, value in _settings(definition).items()}
         start = settings.get("deleteon")
         seconds = settings.get("defaultttl", 0)
-        if settings.get("enabled") and isinstance(start, str) and isinstance(seconds, int):
-            return cls(start.strip(), seconds)
+        if settings.get("enabled") and isinstance(start, str) and isinstance(seconds, Integral):  # also NumPy's ints
+            return cls(start.strip(), int(seconds))
         return None
 
     @classmethod
