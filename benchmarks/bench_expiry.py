@@ -73,7 +73,7 @@ def main() -> None:
             # The dates are an hour apart. A negative duration lets the first ones expire.
             border = first + timedelta(hours=expired - 0.5)
             seconds = int((datetime.now(UTC) - border).total_seconds())
-            client.schema.update_config("Memory", {"objectTtlConfig": {"defaultTtl": seconds}})
+            client.schema.apply({"class": "Memory", "objectTtlConfig": {"defaultTtl": seconds}}, accept="expire")
             assert queries(model, options.size)["count"](client, Random()).do()[0].count == options.size - expired
             rows = [[name, *compare(client, query)] for name, query in queries(model, options.size).items()]
             title = f"Weaviate {release}, {options.size:,} objects, {expired:,} expired, medians of {RUNS} runs in ms"

@@ -210,7 +210,7 @@ def migrate(client, load, done, folder):
     name, options, file = done[-1], load.options, folder / "wanted.json"
     is_combined = options.together and name == "vectorizer" and "properties" in done
     file.write_text(json.dumps({"class": "Article", "properties": PROPERTIES if is_combined else [], **CHANGES[name]}))
-    command = apply_command(file, load.url, "--accept", "writers")
+    command = apply_command(file, load.url, "--accept", "writers", "--accept", "vectors")
     arguments = {}
     if name == "properties" or is_combined:
         command += ["--rename", "Article.title=headline", "--drop", "Article.subtitle"]
@@ -334,7 +334,7 @@ def rebuild_index(client, name):
     """Follow the advice for a class that has dropped vectors, and return the name of the class that replaces it."""
     if client.schema.get("Article")["class"] != name:
         client.alias.update("Article", name)
-    client.schema.apply({"class": "Article", "invertedIndexConfig": {"indexTimestamps": True}})
+    client.schema.apply({"class": "Article", "invertedIndexConfig": {"indexTimestamps": True}}, accept="times")
     return client.schema.get("Article")["class"]
 
 

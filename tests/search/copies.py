@@ -224,7 +224,7 @@ class CopyCase:
         for definition in classes[: self.draw.randint(1, 2)]:
             (mark,) = (item for item in definition["properties"] if item["name"] == "mark")
             mark["dataType"] = ["number"]
-        client.schema.apply({"classes": classes})
+        client.schema.apply({"classes": classes}, accept=[f"{name}.times" for name in self.values])
 
 
 def _command(*arguments: object) -> None:

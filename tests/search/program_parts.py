@@ -122,7 +122,7 @@ def expire_up_to(admin, client, name, border):
     """Set the duration so that the objects from before the time `border` have expired, but none written 6 s later."""
     # The client may lag a second behind the server's clock. A case that is being shrunk may have lost its wait.
     seconds = max(int(time.time() - border - 1.5), 0)
-    admin.schema.update_config(name, {"objectTtlConfig": {"defaultTtl": seconds}})
+    admin.schema.apply({"class": name, "objectTtlConfig": {"defaultTtl": seconds}}, accept="expire")
     client._connection.apis.saw_schema_change()  # it would go on with the duration in its cache for a minute
 
 

@@ -40,9 +40,10 @@ def prepare(client, name, kind, count):
     with client.batch as batch:
         for number in range(1, count + 1):
             batch.add_data_object({"words": str(number)}, name, UUID(int=number), {"body": drawn_vector(number)})
+    accept = ["filters"] if kind == "indexes" else []
     convert = int if CHANGES[kind] is _RETYPED else str
     expected = {number: (convert(number), drawn_vector(number)) for number in range(1, count + 1)}
-    return {"classes": classes}, {"alias": kind != "refill"}, expected
+    return {"classes": classes}, {"alias": kind != "refill", "accept": accept}, expected
 
 
 def contents(client, name):

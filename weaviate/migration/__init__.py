@@ -1,7 +1,8 @@
 """Schema changes that keep the data: `client.schema.ensure`, `client.schema.diff` and `client.schema.apply`.
 
 `planning` compares a wanted schema with the server's schema and returns a plan. `plan_execution` carries the plan out.
-Every delete is in `gate`. `additions` makes only the changes that a worker may make at its start.
+`consent` stops a plan that would harm stored objects unasked. Every delete is in `gate`. `additions` makes only the
+changes that a worker may make at its start.
 
 If the server can't make a change in place, the class is replaced. The modules use these terms for that:
 

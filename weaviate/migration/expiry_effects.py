@@ -6,18 +6,22 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING
 
-from weaviate._core.arguments import count_text
+from weaviate._core.arguments import count_text, release_numbers
 from weaviate._core.definitions import has_any_index, has_tenants, properties_by_name, section
+from weaviate._core.server_faults import NO_TIME_TO_LIVE
 from weaviate._core.time_to_live import TimeToLive
 from weaviate._query.conditions import combined
 from weaviate._query.stages import QueryApi
 from weaviate._server import schema_calls
+from weaviate._server.catalog import read_meta
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.migration.class_comparison import compare_class
 from weaviate.migration.migration_plan import LOG
 from weaviate.migration.role_checks import read_permissions
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from weaviate._server.catalog import Inventory
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
@@ -27,6 +31,8 @@ if TYPE_CHECKING:
 
 _LONGEST = timedelta(days=200 * 365)
 """The longest duration for which objects are counted. Servers compare dates wrongly before 1678 and after 2261."""
+
+_TOO_LONG = "the duration is too long for the server's dates"
 
 
 @dataclass
@@ -61,12 +67,14 @@ def with_expiry(
     text = f"Each object expires {new}."
     if stored is None:
         return replace(plan, effects=(*plan.effects, text))
-    sources = _sources(new, stored, wanted)
-    old = TimeToLive.of(stored)
-    if old and sources == [old.start] and new.seconds >= old.seconds and (new == old or not new.is_too_long):
+    sources = _sources(new, stored, wanted.renames)
+    if _is_no_shorter(new, stored, sources) or NO_TIME_TO_LIVE.is_in(inventory.version):
         return plan
     count = _Count()
-    if plan.order and new.is_by_timestamp:
+    if plan.order and new.is_by_timestamp and new.is_too_long:
+        count.gaps.append(_TOO_LONG)
+        text += f" {count}"
+    elif plan.order and new.is_by_timestamp:
         text += " No stored object expires at once, because the time counts from its copy."
     else:
         count = yield from _count_expired(connection, stored, sources, new.seconds, inventory.version)
@@ -76,11 +84,35 @@ def with_expiry(
     )
 
 
-def _sources(ttl: TimeToLive, stored: JsonObject, wanted: WantedClass) -> list[str]:
+def describe_expiry_of_update(connection: BaseConnection, stored: JsonObject, new: TimeToLive) -> Flow[str | None]:
+    """Describe the objects that may expire at once if an update gives a class this time to live, or return None."""
+    sources = _sources(new, stored, {})
+    # The server rejects an update whose date it can't filter by, and its error says what is missing.
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/class.go#L554
+    if _is_no_shorter(new, stored, sources) or any(_why_no_filter(stored, source) for source in sources):
+        return None
+    version = connection.apis.release
+    if NO_TIME_TO_LIVE.is_in(version):  # the server may have been upgraded since the client's start
+        version = release_numbers((yield from read_meta())["version"])
+    if NO_TIME_TO_LIVE.is_in(version):
+        return None
+    count = yield from _count_expired(connection, stored, sources, new.seconds, version)
+    return f"Each object would expire {new}. {count}" if count.objects or count.gaps else None
+
+
+def _is_no_shorter(new: TimeToLive, stored: JsonObject, sources: list[str]) -> bool:
+    """Return True if a class has a time to live already, and no object expires earlier under the `new` one."""
+    old = TimeToLive.of(stored)
+    if old is None or sources != [old.start]:
+        return False
+    return new == old or (new.seconds >= old.seconds and not new.is_too_long)
+
+
+def _sources(ttl: TimeToLive, stored: JsonObject, renames: Mapping[str, str]) -> list[str]:
     """Return the timestamp, or the stored properties, that have the dates from which a time to live will count."""
     if ttl.is_by_timestamp:
         return [ttl.start]
-    return [name for name in properties_by_name(stored) if wanted.renames.get(name, name) == ttl.start]
+    return [name for name in properties_by_name(stored) if renames.get(name, name) == ttl.start]
 
 
 def _count_expired(
@@ -90,7 +122,7 @@ def _count_expired(
     name = stored["class"]
     count = _Count(gaps=[reason for source in sources if (reason := _why_no_filter(stored, source))])
     if abs(seconds) > _LONGEST.total_seconds():
-        count.gaps.append("the duration is too long for the server's dates")
+        count.gaps.append(_TOO_LONG)
     if count.gaps or not sources:  # no object has a value for a new property
         return count
     # The server's own filter: https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index_objects_ttl.go

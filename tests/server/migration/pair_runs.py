@@ -10,12 +10,13 @@ from tests.support.definitions import classes_like, uid
 from tests.support.servers import wait_until_writable
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
+from weaviate.migration.migration_plan import HARMS
 
 FINISHED = "finished"
 
 OBJECTS_ON_ONE_NODE = 3
 
-EXPECTED_WARNINGS = "The time to live of|This change of .* discards the values|Weaviate returns or counts expired"
+EXPECTED_WARNINGS = "Weaviate returns or counts expired"
 
 
 def check_migration(client, pair, count=OBJECTS_ON_ONE_NODE):
@@ -129,12 +130,13 @@ def migrate(client, pair):
 
 
 def apply(client, pair, *, switch):
+    harms = [f"{each['class']}.{harm}" for each in pair.wanted for harm in HARMS]
     try:
         client.schema.apply(
             {"classes": pair.wanted},
             drop=pair.drops,
             alias=pair.may_use_alias,
-            accept=["writers", "ttl"],
+            accept=["writers", *harms],
             switch=switch,
             confirm=lambda _: True,
             progress=False,

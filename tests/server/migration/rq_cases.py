@@ -200,7 +200,9 @@ def refill(case):
 
 def go_back_to_the_kept_class(case):
     migrate_by_alias(case)
-    case.client.schema.apply(case.wanted | {"invertedIndexConfig": {"indexTimestamps": True}}, keep_old=True)
+    case.client.schema.apply(
+        case.wanted | {"invertedIndexConfig": {"indexTimestamps": True}}, keep_old=True, accept="times"
+    )
     case.name += "_v2"
 
 

@@ -9,6 +9,7 @@ import pytest
 import weaviate
 from tests.support.expiring_classes import EXPECTED_WARNINGS
 from tests.support.servers import since
+from weaviate.exceptions import MigrationError
 
 pytestmark = pytest.mark.filterwarnings("error", *EXPECTED_WARNINGS)
 
@@ -49,8 +50,12 @@ def test_the_server_deletes_what_the_plan_announces(client, start, seconds, expi
     client.batch.import_objects([*rows, {"note": "no date"}], name)
     ttl = {"enabled": True, "deleteOn": start, "defaultTTL": seconds}
 
-    with pytest.warns(UserWarning, match=f"deletes {expiring} stored objects"):
+    with pytest.raises(ValueError, match=f"deletes {expiring} stored objects"):
+        client.schema.update_config(name, {"objectTtlConfig": ttl})
+    with pytest.raises(MigrationError, match=f"deletes {expiring} stored objects"):
         client.schema.apply({"class": name, "objectTtlConfig": ttl})
+    assert not client.schema.get(name).get("objectTtlConfig")
+    client.schema.apply({"class": name, "objectTtlConfig": ttl}, accept="expire")
 
     assert count_once_below(client, name, 11 - expiring) == 11 - expiring
 

@@ -317,12 +317,12 @@ def test_an_unfinished_copy_loses_the_objects_and_tenants_whose_absence_the_serv
     for uuid in ONE, TWO, THREE:
         client.data_object.create({"words": 1}, name, uuid, drawn_vector(uuid), tenant="a")
     wanted = {"class": name, "properties": typed(words="text")}
-    client.schema.apply(wanted, switch=False)
+    client.schema.apply(wanted, accept=["filters"], switch=False)
     client.schema.remove_class_tenants(name, ["b"])
     for uuid in TWO, THREE:
         client.data_object.delete(uuid, name, tenant="a")
 
-    client.schema.apply(wanted, accept=["writers"])
+    client.schema.apply(wanted, accept=["filters", "writers"])
 
     assert [tenant.name for tenant in client.schema.get_class_tenants(name)] == ["a"]
     assert stored(client, name, tenant="a") == {ONE: {"words": "1"}}
@@ -338,7 +338,7 @@ def test_tenants_keep_their_objects_and_statuses(client, name):
     client.data_object.create({"words": 2}, name, ONE, tenant="b")
     client.schema.update_class_tenants(name, [Tenant("b", TenantActivityStatus.COLD)])
 
-    client.schema.apply({"class": name, "properties": typed(words="text")})
+    client.schema.apply({"class": name, "properties": typed(words="text")}, accept="filters")
 
     statuses = {tenant.name: tenant.activity_status for tenant in client.schema.get_class_tenants(name)}
     assert statuses == {"a": "HOT", "b": "COLD"}

@@ -45,6 +45,28 @@ def test_diff_has_status_1_until_the_schema_is_applied(command):
     assert objects("a.db") == [({"words": 12}, [1.0, 2.0])]
 
 
+def test_a_harm_stops_apply_even_with_yes_and_both_commands_print_the_options_to_paste(command):
+    properties = [{"name": "title", "dataType": ["text"], "tokenization": "trigram"}]
+    wanted = {"class": "Article", "properties": properties, "invertedIndexConfig": {"indexTimestamps": True}}
+    Path("wanted.json").write_text(json.dumps(wanted))
+    options = "--accept Article.filters --accept Article.times"
+
+    refused = command("schema", "apply", "wanted.json", "--url", "a.db", "--yes")
+    plan = command("schema", "diff", "wanted.json", "--url", "a.db")
+    applied = command("schema", "apply", "wanted.json", "--url", "a.db", "--yes", *options.split())
+
+    assert (refused.status, plan.status, applied.status) == (1, 1, 0)
+    assert refused.err.endswith(f"If you mean that, pass {options}\n")
+    assert plan.out.endswith(f"\nIf you mean that, pass {options}\n")
+
+
+def test_an_unknown_word_of_accept_is_an_error_of_usage(command):
+    result = command("schema", "apply", "wanted.json", "--url", "a.db", "--accept", "all")
+
+    assert result.status == 2
+    assert "--accept takes replicas, writers, Class.expire" in result.err
+
+
 @pytest.mark.parametrize(("answer", "status"), [("y\n", 0), ("\n", 1), ("", 2)])
 def test_apply_asks(command, monkeypatch, answer, status):
     monkeypatch.setattr("sys.stdin", io.StringIO(answer))

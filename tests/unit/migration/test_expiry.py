@@ -1,13 +1,16 @@
-"""A plan says how long a new time to live is, and how many stored objects it deletes."""
+"""A plan says how long a new time to live is, and how many stored objects it deletes. No call deletes them unasked."""
 
-import warnings
+import ast
+import re
 from datetime import UTC, datetime, timedelta
 
+import numpy as np
 import pytest
 
 import weaviate
 from tests.support.stand_ins import ScriptedLocalMode, answer
 from weaviate import Tenant, TenantActivityStatus
+from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 
 DAY = 86_400
 PLACED = {"name": "placed", "dataType": ["date"]}
@@ -129,27 +132,19 @@ def test_what_can_not_be_counted_is_unknown(change, reason):
     assert f"is unknown: {reason}" in plan.effects[0]
 
 
-def test_apply_warns_and_goes_on():
+def test_apply_says_what_it_would_delete_and_goes_on_with_consent(recwarn):
     client = Shop().client
 
-    with pytest.warns(UserWarning, match="90 seconds.*deletes 10 stored objects") as caught:
+    with pytest.raises(MigrationError, match="90 seconds.*deletes 10 stored objects"):
         client.schema.apply(ORDER | ttl(90))
+    assert "objectTtlConfig" not in client.schema.get("Order")
+    client.schema.apply(ORDER | ttl(90), accept="expire")
 
-    assert caught[0].filename == __file__
     assert client.schema.get("Order")["objectTtlConfig"]["enabled"]
+    assert not recwarn
 
 
-def test_the_warning_as_an_error_stops_apply_before_any_change():
-    client = Shop().client
-    before = client.schema.get()
-
-    with warnings.catch_warnings(action="error"), pytest.raises(UserWarning):
-        client.schema.apply({"classes": [{"class": "Other"}, ORDER | ttl(90)]})
-
-    assert client.schema.get() == before
-
-
-def test_apply_does_not_warn_if_nothing_expires(recwarn):
+def test_apply_needs_no_consent_if_nothing_expires(recwarn):
     Shop().client.schema.apply(ORDER | ttl(90 * DAY))
 
     assert not recwarn
@@ -161,3 +156,74 @@ def test_a_plan_counts_what_the_server_deletes_for_a_start_before_2001():
     seconds = int((datetime.now(UTC) - datetime(1997, 1, 1, tzinfo=UTC)).total_seconds())
 
     assert Shop(**indexed).plan(ORDER | indexed | ttl(seconds, "_creationTimeUnix")).expiring_objects == 10
+
+
+@pytest.mark.filterwarnings("ignore::weaviate.warnings.WeaviateWarning")
+def test_a_duration_that_the_server_miscalculates_needs_consent_also_in_a_copy():
+    wanted = ORDER | ttl(1000 * 365 * DAY, "_creationTimeUnix") | {"invertedIndexConfig": {"indexTimestamps": True}}
+
+    (obstacle,) = Shop().plan(wanted, accept="ttl").obstacles
+
+    assert obstacle.endswith("the duration is too long for the server's dates (Order.expire)")
+
+
+# update_config
+
+
+def follow_advice(client, error):
+    wanted, accept = re.search(r"client\.schema\.apply\((.*), accept=(.*)\)$", str(error)).groups()
+    client.schema.apply(ast.literal_eval(wanted), accept=ast.literal_eval(accept))
+
+
+@pytest.mark.parametrize(
+    ("settings", "change", "seconds"),
+    [
+        ({}, ttl(90), 90),
+        ({}, ttl(np.int64(90)), 90),
+        ({}, {"objectTTLConfig": {"enabled": True, "deleteOn": "placed", "defaultTTL": 90}}, 90),
+        (ttl(20 * DAY), {"objectTtlConfig": {"defaultTtl": 90}}, 90),
+        (ttl(20 * DAY, "paid"), ttl(90), 90),
+        ({}, ttl(None), 0),
+    ],
+)
+def test_update_config_refuses_to_delete_objects_and_its_advice_does_it(settings, change, seconds):
+    client = Shop(**settings).client
+    before = client.schema.get()
+
+    with pytest.raises(ValueError, match="Order was not changed.*deletes 10 stored objects") as caught:
+        client.schema.update_config("Order", change)
+    assert client.schema.get() == before
+    follow_advice(client, caught.value)
+
+    assert ttl(seconds)["objectTtlConfig"].items() <= client.schema.get("Order")["objectTtlConfig"].items()
+
+
+def test_the_advice_of_update_config_works_for_a_migrated_class_with_an_inactive_tenant():
+    client = Shop("a", **TENANTS).client
+    client.schema.apply({"class": "Order"}, drop=["Order.paid"])
+    client.schema.update_class_tenants("Order", [Tenant("a", TenantActivityStatus.COLD)])
+
+    with pytest.raises(ValueError, match="leaves out 1 inactive tenant") as caught:
+        client.schema.update_config("Order", ttl(90))
+    follow_advice(client, caught.value)
+
+    assert client.schema.get("Order")["objectTtlConfig"]["defaultTtl"] == 90
+
+
+def test_update_config_leaves_a_missing_index_to_the_error_of_the_server():
+    with pytest.raises(UnexpectedStatusCodeException, match="indexTimestamps"):
+        Shop().client.schema.update_config("Order", ttl(DAY, "_creationTimeUnix"))
+
+
+@pytest.mark.parametrize(
+    ("change", "requests"),
+    [({"description": "new"}, 2), (ttl(30 * DAY), 2), ({"objectTtlConfig": {"enabled": False}}, 2), (ttl(15 * DAY), 3)],
+)
+def test_update_config_sends_one_count_more_only_for_a_shorter_duration(change, requests):
+    shop = Shop(**ttl(20 * DAY))
+    shop.client.query.aggregate("Order").with_meta_count().do()
+    shop.exchanges.clear()
+
+    shop.client.schema.update_config("Order", change)
+
+    assert len(shop.exchanges) == requests

@@ -159,7 +159,7 @@ def test_the_new_class_can_be_given_up_during_the_wait(tenant):
 
 def test_a_change_of_the_kept_class_during_the_wait_stays():
     scene = Scene("new alias")
-    Worker(scene).apply(OLD | {"invertedIndexConfig": {"indexTimestamps": True}})  # the class gets an alias mark
+    Worker(scene).apply(OLD | {"invertedIndexConfig": {"indexNullState": True}})  # the class gets an alias mark
     describe = partial(scene.client.schema.update_config, KEPT, {"description": "Keep until May"})
 
     Switch(scene, on_poll=at_first_poll(describe)).apply(keep_old=True)

@@ -147,7 +147,7 @@ def test_objects_with_the_right_values_stop_a_run_because_their_indexes_are_old(
     shops.after[ADD_TENANTS] = lambda: shops.open_old_files({ONE: "1", TWO: "2"})
 
     with pytest.raises(MigrationError, match=STOP):
-        shops.apply(TOKENIZED | {"invertedIndexConfig": {"indexTimestamps": True}})
+        shops.apply(TOKENIZED | {"invertedIndexConfig": {"indexTimestamps": True}}, accept="times")
 
 
 @each_age
