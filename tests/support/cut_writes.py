@@ -3,18 +3,20 @@
 import json
 import re
 import time
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from dataclasses import replace
 from http.client import HTTPConnection
 from random import Random
 from unittest.mock import patch
-from urllib.parse import urlsplit
+from urllib.parse import parse_qs, urlsplit
 
 import weaviate
 from tests.support.definitions import prop, uid
 from tests.support.stand_ins import DisguisedLocalMode, answer, disguised
 from tests.support.web_servers import QuietHandler, WebServer, running
+from weaviate._core.objects import vectors_of
 from weaviate.connect.transport import connection_error
+from weaviate.exceptions import WeaviateBaseError
 
 
 def drawn_vectors(count, dimensions=64, seed=1):
@@ -108,6 +110,7 @@ class DamagedIndex(DisguisedLocalMode):
       node that has begun the island. While it is there, an object of either kind that gets a new vector joins it.
     * `queue`: a function that returns the number of queued vectors. Each request for the shards calls it.
     * `fault`: a function that may return a response in place of the server's, or raise.
+    * `reindexed`: the uuid of each stored object that a batch has given another vector.
     """
 
     only_forwards = True
@@ -120,6 +123,7 @@ class DamagedIndex(DisguisedLocalMode):
         self._queue_length = 0
         self.fault = lambda _: None
         self.heals = True
+        self.reindexed = []
         self._cuts = []
         self.near = weaviate.Client(":memory:", transport=self.local)
         if definition:
@@ -141,8 +145,23 @@ class DamagedIndex(DisguisedLocalMode):
         self._cuts.append((name, lost, error))
 
     def patched(self):
-        """Return the uuid of each patch."""
-        return [re.search(_UUID, each.target)[0] for each in self.requests if each.method == "PATCH"]
+        """Return the uuid of each patch of a vector or a place."""
+        return [re.search(_UUID, each.target)[0] for each in self.requests if _is_repair(each)]
+
+    def batches(self):
+        """Return the objects of each batch request."""
+        posts = [
+            each for each in self.requests if each.method == "POST" and each.target.startswith("/v1/batch/objects")
+        ]
+        return [json.loads(each.content)["objects"] for each in posts]
+
+    def flushes(self):
+        """Return the class and the tenant of each batch delete, which must be a dry run."""
+        deletes = [each for each in self.requests if each.method == "DELETE" and is_batch(each.target)]
+        bodies = [json.loads(each.content) for each in deletes]
+        assert all(body["dryRun"] for body in bodies)
+        tenants = [parse_qs(urlsplit(each.target).query).get("tenant", [None])[0] for each in deletes]
+        return [(body["match"]["class"], tenant) for body, tenant in zip(bodies, tenants, strict=True)]
 
     def searches(self):
         return [each for each in self.requests if re.search(b"near(Vector|Object)", each.content or b"")]
@@ -157,20 +176,44 @@ class DamagedIndex(DisguisedLocalMode):
         for uuid in self.unlisted if request.target == "/v1/graphql" and "nearObject" not in text else ():
             text = text.replace(uuid, uid(10**7)).replace(uuid.replace("-", ""), uid(10**7))
             request = replace(request, content=text.encode())
-        if request.target == "/v1/graphql" and re.search("near(Vector|Object)", text):
+        if request.target == "/v1/graphql" and re.search("near(Vector|Object)|WithinGeoRange", text):
             return self._search(request, send, json.loads(text)["query"])
-        if is_batch(request.target) and self._cuts and f'"class":"{self._cuts[0][0]}"' in text:
-            with self._one_update_time():
-                send(request)
-            _, lost, error = self._cuts.pop(0)
-            self.gaps.update(lost)
-            raise connection_error("the connection was closed", error)
+        if is_batch(request.target) and request.method == "POST":
+            return self._store_batch(request, send, json.loads(text)["objects"])
         response = send(request)
-        if request.method == "PATCH" and '"vector' in text and self.heals:
+        if _is_repair(request) and self.heals:
             self._index_again(re.search(_UUID, request.target)[0])
         if request.method == "GET" and response.status_code == 200:
             return self._with_queue(request, response)
         return response
+
+    def _store_batch(self, request, send, objects):
+        """Give all objects one update time, as a server does. Only those with a new vector are indexed again."""
+        before = [self._stored_vectors(item) for item in objects]
+        with self._one_update_time():
+            response = send(request)
+        changed = [
+            item["id"] for item, old in zip(objects, before, strict=True) if old and old != self._stored_vectors(item)
+        ]
+        self.reindexed += changed
+        if self.heals:
+            for uuid in sorted(changed, key=lambda uuid: [uuid] != self.island[:1]):  # the old nodes go first
+                self._index_again(uuid)
+        if self._cuts and self._cuts[0][0] in {item["class"] for item in objects}:
+            _, lost, error = self._cuts.pop(0)
+            self.gaps.update(lost)
+            raise connection_error("the connection was closed", error)
+        return response
+
+    def _stored_vectors(self, item):
+        if "id" not in item:
+            return None
+        with suppress(WeaviateBaseError):
+            read = self.near.data_object.get_by_id
+            return vectors_of(
+                read(item["id"], class_name=item["class"], with_vector=True, tenant=item.get("tenant")) or {}
+            )
+        return None
 
     def _with_queue(self, request, response):
         """The list of shards shows only that there is a queue. The status of the nodes has its length."""
@@ -213,6 +256,10 @@ class DamagedIndex(DisguisedLocalMode):
         return answer(
             200, {"data": {"Get": {name: [row for row in rows if is_found(row["_additional"]["id"])][:limit]}}}
         )
+
+
+def _is_repair(request):
+    return request.method == "PATCH" and bool(re.search(b'"(vectors?|longitude)":', request.content))
 
 
 def refusing(method, part, status=403):

@@ -225,6 +225,6 @@ def test_a_check_that_may_not_wait_does_not_ask_for_the_length_of_the_queue():
     server, connection = queued(65, lambda left: left)
 
     with pytest.raises(QueuedVectorsError):
-        connection.run(IndexGaps(connection, "Note", None, None, "import").repair([uid(0)]))
+        connection.run(IndexGaps(connection, "Note", None, "import").find([uid(0)]))
 
     assert requests_for_nodes(server) == []

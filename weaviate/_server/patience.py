@@ -125,12 +125,13 @@ class Patience:
         """Stop all workers from waiting and retrying, because the job no longer needs their results."""
         self._is_over = True
 
-    def retry_flow(self, attempt: Callable[[], Flow[T]], class_name: str | None = None) -> Flow[T]:
+    def retry_flow(self, attempt: Callable[[], Flow[T]], class_name: str | None = None, retries: int = 0) -> Flow[T]:
         """Run the idempotent flow `attempt()`, and run it again from the start after each transient error.
 
-        With `class_name`, a "not found" error is also retried while a node is loading that class.
+        With `class_name`, a "not found" error is also retried while a node is loading that class. `retries` is for a
+        flow whose connection does not retry, as in `Attempts`.
         """
-        attempts = Attempts(class_name)
+        attempts = Attempts(class_name, retries)
         while True:
             try:
                 result = yield from attempt()

@@ -2,19 +2,25 @@
 
 These are the objects of a request that this run has seen fail, and all that an earlier run has written. They equal
 their originals even if an index lacks them. See `weaviate.data.index_gaps`.
+
+The copy is private, so it gets patches. A refilled class is in use, so it gets only whole objects, as from a batch.
 """
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from weaviate._core.definitions import reference_targets
 from weaviate._server.patience import may_be_restart
-from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, first_failure, log_gaps
+from weaviate.data.index_gaps import CHECK_ERRORS, checks_indexes, log_gaps, repair_call
+from weaviate.data.index_nudges import harm_of_nudge, nudged
+from weaviate.data.index_repair import IndexRepair
 from weaviate.exceptions import MigrationError, WeaviateBaseError, WeaviateConnectionError
 
 if TYPE_CHECKING:
-    from collections.abc import Collection
+    from collections.abc import Collection, Mapping
 
+    from weaviate._core.objects import ObjectContent
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.migration.object_access import ObjectAccess
@@ -27,7 +33,7 @@ class IndexChecks:
     def __init__(self, connection: BaseConnection, transfer: ObjectTransfer) -> None:
         self._connection = connection
         self._transfer = transfer
-        self._gaps: dict[tuple[str, str | None], IndexGaps] = {}
+        self._gaps: dict[tuple[str, str | None], IndexRepair] = {}
         self._given_up: set[str | None] = set()
 
     def repair_copy(self, copy: ObjectAccess, page: Collection[str], earlier: Collection[str]) -> Flow[dict[str, str]]:
@@ -35,8 +41,11 @@ class IndexChecks:
 
         Raises if the check fails, so that the original stays.
         """
+        suspects = self._suspects(page, earlier)
+        if not suspects:
+            return {}
         try:
-            return (yield from self._repair(copy, page, earlier))
+            failed = yield from self._gaps_of(copy).repair(suspects, were_cut=True)
         except WeaviateBaseError as error:
             if isinstance(error, WeaviateConnectionError) or may_be_restart(error):
                 raise  # the round is retried
@@ -44,32 +53,69 @@ class IndexChecks:
                 f"The vector index of {copy.name} may lack objects of a cut-off write, and its check failed: {error}. "
                 "Apply the schema again. To do without the check, apply the old schema first, which removes the copy"
             ) from error
+        self._transfer.cut.difference_update(page)
+        return failed
 
-    def repair_refill(self, target: ObjectAccess, page: Collection[str], earlier: Collection[str]) -> Flow[None]:
-        """Repair objects of a refilled class, or log that it may have gaps. It must not stay incomplete for that."""
-        if target.tenant in self._given_up:
+    def check_refill(
+        self, target: ObjectAccess, page: Mapping[str, ObjectContent], earlier: Collection[str], *, may_overwrite: bool
+    ) -> Flow[None]:
+        """Write the objects of a refilled class anew that an index lacks. The end of the run reports the others.
+
+        `page` has the objects that no other program has changed. `may_overwrite` is False once one has written to the
+        class. The class must not stay incomplete for an index, so nothing raises here.
+        """
+        suspects = self._suspects(page, [uuid for uuid in earlier if uuid in page])
+        if not suspects or target.tenant in self._given_up:
             return
+        gaps = self._gaps_of(target)
         try:
-            failed = yield from self._repair(target, page, earlier)
-            cause = first_failure(failed) if failed else None
+            missing = yield from gaps.find(suspects, were_cut=True)
+            if missing and may_overwrite:
+                cut = yield from gaps.with_neighbors(missing, suspects)
+                yield from self._write_anew(target, {uuid: page[uuid] for uuid in cut})
+                missing = yield from gaps.find(cut, were_cut=True)
         except CHECK_ERRORS as error:
-            cause = f"The migration could not check the vector index: {error}"
-        if cause:
             self._given_up.add(target.tenant)
-            log_gaps(target.name, target.tenant, cause)
+            log_gaps(target.name, target.tenant, f"The migration could not check the vector index: {error}")
+            return
+        self._transfer.cut.difference_update(page)
+        if missing:
+            log_gaps(target.name, target.tenant, "A write of the migration was cut off")  # the run may not end
+            reason = f"it is stored, but a vector index lacks it: call {repair_call(target.name, target.tenant)}"
+            self._transfer.half_stored.add(target.name, target.tenant, dict.fromkeys(missing, reason))
+
+    def _write_anew(self, target: ObjectAccess, objects: Mapping[str, ObjectContent]) -> Flow[None]:
+        """Write objects nudged, and then as they are. Those that another program has changed or deleted stay so."""
+        references = reference_targets(target.definition).keys()
+        release = self._connection.apis.release
+        true: dict[str, ObjectContent] = {}
+        changed: dict[str, ObjectContent] = {}
+        for uuid, item in (yield from target.read(objects)).items():
+            content = target.content(item)
+            is_own = target.differences(item, objects[uuid]) <= references
+            is_safe = is_own and not harm_of_nudge(target.definition, content.vectors, release)
+            if is_safe and (other := nudged(content)):
+                true[uuid] = content
+                changed[uuid] = other
+        try:
+            yield from target.write(changed)
+        except WeaviateBaseError:
+            yield from target.write(true)  # the failed request may have stored the nudged ones
+            raise
+        yield from target.write(true)
 
     def rewritten(self, objects: ObjectAccess, page: Collection[str]) -> list[str]:
         """Return the uuids of a page whose objects a repair has given a new update time."""
         gaps = self._gaps.get((objects.name, objects.tenant))
         return [uuid for uuid in page if gaps and uuid in gaps.rewritten]
 
-    def _repair(self, objects: ObjectAccess, page: Collection[str], earlier: Collection[str]) -> Flow[dict[str, str]]:
-        cut = self._transfer.cut.intersection(page)
-        if not (checks_indexes(self._connection) and (cut or earlier)):
-            return {}
+    def _suspects(self, page: Collection[str], earlier: Collection[str]) -> list[str]:
+        if not checks_indexes(self._connection):
+            return []
+        return sorted(self._transfer.cut.intersection(page).union(earlier))
+
+    def _gaps_of(self, objects: ObjectAccess) -> IndexRepair:
         place = objects.name, objects.tenant
         if place not in self._gaps:  # only the latest is kept, because a class can have a million tenants
-            self._gaps = {place: IndexGaps(self._connection, *place, objects.level, "job")}
-        failed = yield from self._gaps[place].repair(sorted(cut.union(earlier)), were_cut=True)
-        self._transfer.cut -= cut
-        return failed
+            self._gaps = {place: IndexRepair(self._connection, *place, "job", level=objects.level)}
+        return self._gaps[place]

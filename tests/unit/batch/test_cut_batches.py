@@ -1,19 +1,18 @@
-"""The checks of a vector index that a batch makes after a cut, and that a large import makes at its end."""
+"""A batch that was cut off writes its own rows anew, so that a vector index takes them."""
 
-import asyncio
 import logging
+from functools import partial
 
 import pytest
 
-import weaviate
-from tests.support.cut_writes import NOTES, DamagedIndex, is_batch, note_rows, refusing, skip_waits
-from tests.support.definitions import ids, uid
-from tests.support.stand_ins import URL, AsyncTransport, answer
+from tests.support.cut_writes import DamagedIndex, is_batch, note_rows, refusing, skip_waits
+from tests.support.definitions import ids, prop, stored, uid
+from tests.support.stand_ins import answer
 from weaviate.config import Retry
+from weaviate.connect.transport import connection_error
 
 ADVICE = "call schema.repair_index('Note')"
 QUICK = Retry(base=0.001, cap=0.001)
-LARGE = note_rows(1001)
 
 
 @pytest.fixture(autouse=True)
@@ -37,18 +36,192 @@ def advice(caplog, level=logging.WARNING):
     return [each.message for each in caplog.records if ADVICE in each.message and each.levelno == level]
 
 
-# After a cut
+def from_batch(server, number, fault):
+    """Return a fault that meets the batch requests from this number on. The cut one is 1, and its retry is 2."""
+    return lambda request: fault(request) if is_batch(request.target) and len(server.batches()) >= number else None
 
 
-def test_a_block_repairs_what_its_retry_has_left_out_of_the_index(caplog):
+def at_batch(server, number, fault):
+    return lambda request: fault(request) if is_batch(request.target) and len(server.batches()) == number else None
+
+
+def as_after_a_plain_write(server, rows):
+    plain = DamagedIndex()
+    plain.fill(rows)
+    return all(stored(server.near, "Note", *key) == stored(plain.near, "Note", *key) for key in [(), ("vector",)])
+
+
+@pytest.mark.parametrize("error", ["ConnectionError", "ReadTimeout"])
+def test_a_block_repairs_what_its_retry_has_left_out_of_the_index(error):
     server = DamagedIndex()
-    server.cut_next_batch([uid(8), uid(9)])
+    server.cut_next_batch([uid(8), uid(9)], error=error)
     server.unlinked.add(uid(7))
 
     assert write_block(server, note_rows(10)) == []
 
-    assert (server.gaps, server.unlinked) == (set(), set())
-    assert "Note: repaired 3 objects that a vector index lacked" in caplog.messages
+    assert (server.gaps, server.unlinked, server.patched()) == (set(), set(), [])
+    assert as_after_a_plain_write(server, note_rows(10))
+
+
+@pytest.mark.parametrize("moment", [2, 3, 4], ids=["the retry", "the first rewrite", "the second rewrite"])
+def test_an_object_that_another_program_saves_meanwhile_keeps_the_vector_of_its_values(moment):
+    server = DamagedIndex()
+    server.cut_next_batch([uid(9)])
+    rows = note_rows(10)
+    theirs = [0.5, 0.25, 0.5, 0.25]
+    save = partial(server.near.data_object.replace, {"number": -9}, "Note", uid(9), vector=theirs)
+    server.fault = at_batch(server, moment, lambda _: save())
+
+    write_block(server, rows)
+
+    assert as_after_a_plain_write(server, rows)
+
+
+def test_the_last_of_two_objects_with_one_uuid_is_written_anew():
+    server = DamagedIndex()
+    server.cut_next_batch([uid(0)])
+    first, second = note_rows(2)
+
+    write_block(server, [first, second | {"id": uid(0)}])
+
+    assert (stored(server.near, "Note"), server.gaps) == ({uid(0): {"number": 1}}, set())
+
+
+def test_a_row_that_has_joined_an_island_is_written_once_more():
+    server = DamagedIndex()
+    server.cut_next_batch([uid(9)])
+
+    def after_the_rewrite(request):
+        if b"nearObject" in (request.content or b"") and len(server.batches()) == 4 and not server.island:
+            server.island = [uid(3), uid(4)]
+
+    server.fault = after_the_rewrite
+
+    assert write_block(server, note_rows(10)) == []
+
+    assert (server.island, server.unlinked) == ([], set())
+    assert [ids(batch) for batch in server.batches()[4:]] == [[uid(3), uid(4)]] * 2
+
+
+def test_a_row_that_stays_on_the_island_of_another_object_is_reported():
+    server = DamagedIndex()
+    server.fill(note_rows(1, start=50))
+    server.cut_next_batch([uid(9)])
+    server.island = [uid(50)]
+    server.shore.add(uid(4))
+
+    with pytest.warns(UserWarning, match="not stored"):
+        (failed,) = write_block(server, note_rows(10))
+
+    assert (failed.uuid, failed.stored, "Rebuild the index" in failed.reason) == (uid(4), None, True)
+    assert uid(50) not in server.reindexed
+
+
+def test_a_row_that_no_search_reaches_gets_one_more_write_and_does_not_fail():
+    server = DamagedIndex()
+    server.cut_next_batch([])
+    server.unlinked.add(uid(4))
+    server.heals = False
+
+    assert write_block(server, note_rows(10)) == []
+
+    assert [ids(batch) for batch in server.batches()[4:]] == [[uid(4)]] * 2
+
+
+def test_a_cut_that_meets_the_second_write_repeats_both():
+    server = DamagedIndex()
+    server.cut_next_batch([uid(9)])
+    server.fault = at_batch(server, 4, lambda _: server.cut_next_batch([uid(5)]))
+
+    assert write_block(server, note_rows(10)) == []
+
+    assert (len(server.batches()), server.gaps) == (6, set())
+    assert as_after_a_plain_write(server, note_rows(10))
+
+
+def test_rows_are_written_anew_in_smaller_requests_if_a_proxy_refuses_their_size():
+    server = DamagedIndex()
+    server.cut_next_batch([uid(9)])
+    server.fault = from_batch(server, 3, lambda _: answer(413) if len(server.batches()[-1]) > 3 else None)
+
+    assert (write_block(server, note_rows(10)), server.gaps) == ([], set())
+    assert as_after_a_plain_write(server, note_rows(10))
+
+
+def test_rows_are_written_anew_in_smaller_requests_after_a_timeout():
+    def time_out(_):
+        if len(server.batches()[-1]) > 5:
+            raise connection_error("timed out", "ReadTimeout")
+
+    server = DamagedIndex()
+    server.cut_next_batch([uid(9)])
+    server.fault = from_batch(server, 3, time_out)
+
+    assert (write_block(server, note_rows(10)), server.gaps) == ([], set())
+    assert as_after_a_plain_write(server, note_rows(10))
+
+
+def test_computed_vectors_are_written_anew_without_another_embedding():
+    embedded = []
+
+    def embed(texts):
+        embedded.extend(texts)
+        return [[float(len(text)), 1.0] for text in texts]
+
+    definition = {"class": "Note", "vectorizer": "text2vec-openai", "properties": [prop("text", "text")]}
+    server = DamagedIndex(definition, vectorizer=embed)
+    server.cut_next_batch([uid(0), uid(1)], error="ReadTimeout")
+
+    def edit_first(request):
+        if request.target == "/v1/schema/Note":
+            server.near.data_object.replace({"text": "edited"}, "Note", uid(0), vector=[7.0, 7.0])
+
+    server.fault = edit_first
+
+    with server.client(retry=QUICK).batch as batch:
+        for number in range(2):
+            batch.add_data_object({"text": f"note {number}"}, "Note", uid(number))
+
+    assert (len(embedded), server.gaps) == (2, {uid(0)})
+    assert stored(server.near, "Note", "vector") == {uid(0): [7.0, 7.0], uid(1): [len(embedded[1]), 1.0]}
+
+
+def test_a_place_is_written_anew_and_ends_where_it_was():
+    server = DamagedIndex({"class": "Note", "vectorizer": "none", "properties": [prop("at", "geoCoordinates")]})
+    server.cut_next_batch([])
+    place = {"latitude": 50.0, "longitude": -180.0}
+
+    with server.client(retry=QUICK).batch as batch:
+        batch.add_data_object({"at": place}, "Note", uid(0))
+
+    first, retry, changed, restored = (batch[0]["properties"]["at"] for batch in server.batches())
+    assert first == retry == restored == place
+    assert -180.0 < changed["longitude"] < -179.9999
+
+
+def test_rows_without_vectors_get_no_further_write():
+    server = DamagedIndex()
+    server.cut_next_batch([])
+
+    write_block(server, [row | {"vector": None} for row in note_rows(3)])
+
+    assert (len(server.batches()), server.searches()) == (2, [])
+
+
+@pytest.mark.parametrize(("gaps", "failures"), [([], []), ([uid(1)], [uid(1)])])
+def test_multi_vectors_are_only_checked_on_a_server_that_would_keep_the_nudged_one(gaps, failures, recwarn):
+    tokens = {
+        "vectorizer": {"none": {}},
+        "vectorIndexType": "hnsw",
+        "vectorIndexConfig": {"multivector": {"enabled": True}},
+    }
+    server = DamagedIndex({"class": "Note", "vectorConfig": {"tokens": tokens}})
+    server.fault = lambda request: answer(200, {"version": "1.37.9"}) if request.target == "/v1/meta" else None
+    server.cut_next_batch(gaps)
+
+    failed = write_block(server, [row | {"vector": {"tokens": [row["vector"]] * 2}} for row in note_rows(3)])
+
+    assert ([each.uuid for each in failed], server.reindexed) == (failures, [])
 
 
 def test_a_block_without_a_cut_makes_no_request_but_its_batch():
@@ -60,39 +233,34 @@ def test_a_block_without_a_cut_makes_no_request_but_its_batch():
     assert others == {"/v1/meta"}
 
 
-def test_a_cut_that_has_lost_nothing_is_followed_by_no_write_and_no_probe():
-    server = DamagedIndex()
-    server.cut_next_batch([])
-
-    assert (write_block(server, note_rows(10)), server.patched(), len(server.searches())) == ([], [], 1)
-
-
-@pytest.mark.parametrize("error", ["ConnectionError", "ReadTimeout"])
-def test_an_object_that_stays_out_of_the_index_is_reported_as_failed(error):
-    server = DamagedIndex()
-    server.cut_next_batch([uid(9)], error=error)
-    server.fault = refusing("PATCH", "/objects")
-
-    with pytest.warns(UserWarning, match="not stored"):
-        (failed,) = write_block(server, note_rows(10))
-
-    assert failed.uuid == uid(9)
-    assert "a vector index lacks it" in failed.reason
-
-
-def test_the_callback_gets_the_result_of_an_object_that_stays_out_of_the_index():
+def test_an_object_that_cannot_be_written_anew_is_reported_as_failed():
     server = DamagedIndex()
     server.cut_next_batch([uid(1)])
-    server.fault = refusing("PATCH", "/objects")
+    server.fault = from_batch(server, 3, refusing("POST", "/batch"))
+
+    with pytest.warns(UserWarning, match="not stored"):
+        failed = write_block(server, note_rows(2))
+
+    assert [(each.uuid, each.stored, ADVICE in each.reason) for each in failed] == [
+        (uid(0), None, True),
+        (uid(1), None, True),
+    ]
+
+
+def test_the_callback_gets_the_failure_of_the_one_object_that_is_rejected_when_written_anew():
+    server = DamagedIndex()
+    server.cut_next_batch([uid(1)])
+    rejected = {"status": "FAILED", "errors": {"error": [{"message": "not enough memory"}]}}
+    server.fault = at_batch(server, 3, lambda _: answer(200, [{"result": {"status": "SUCCESS"}}, {"result": rejected}]))
     results = []
 
     with server.client(retry=QUICK).batch(callback=results.extend) as batch:
         add_rows(batch, note_rows(2))
 
-    stored, failed = results
-    assert (stored["id"], stored["result"]["status"]) == (uid(0), "SUCCESS")
+    written, failed = results
+    assert (written["id"], written["result"]["status"]) == (uid(0), "SUCCESS")
     assert (failed["id"], failed["properties"]) == (uid(1), {"number": 1})
-    assert "a vector index lacks it" in failed["result"]["errors"]["error"][0]["message"]
+    assert "not enough memory" in failed["result"]["errors"]["error"][0]["message"]
 
 
 def test_a_repair_has_the_consistency_level_of_its_batch():
@@ -102,8 +270,8 @@ def test_a_repair_has_the_consistency_level_of_its_batch():
     with server.client(retry=QUICK).batch(consistency_level="ONE") as batch:
         add_rows(batch, note_rows(2))
 
-    levels = [each.target.partition("?")[2] for each in server.requests if each.method == "PATCH"]
-    assert levels == ["consistency_level=ONE"] * 2
+    levels = [each.target.partition("?")[2] for each in server.requests if "/batch/" in each.target]
+    assert levels == ["consistency_level=ONE"] * 4
 
 
 def test_a_flush_with_a_timeout_names_the_repair_and_does_not_begin_it(caplog):
@@ -129,25 +297,13 @@ def test_each_block_names_the_repair_again(caplog):
     assert len(advice(caplog)) == 2
 
 
-def test_a_block_stops_patching_after_twenty_failures_and_reports_all():
-    server = DamagedIndex()
-    server.cut_next_batch(ids(note_rows(50)))
-    server.fault = refusing("PATCH", "/objects")
-
-    with pytest.warns(UserWarning, match="not stored"):
-        failed = write_block(server, note_rows(50))
-
-    assert (len(failed), len(server.patched())) == (50, 20)
-
-
-@pytest.mark.parametrize("fault", [refusing("GET", "/shards"), refusing("POST", "nearVector")], ids=["queue", "search"])
-def test_a_check_that_fails_names_the_repair_once_and_writes_nothing(fault, caplog):
+@pytest.mark.parametrize("part", ["/shards", "/schema/Note", "/graphql"])
+def test_a_key_that_may_not_read_still_closes_the_gaps(part):
     server = DamagedIndex()
     server.cut_next_batch([uid(9)])
-    server.cut_next_batch([uid(8)])
-    server.fault = fault
+    server.fault = lambda request: answer(403) if part in request.target else None
 
-    assert (write_block(server, note_rows(150)), server.patched(), len(advice(caplog))) == ([], [], 1)
+    assert (write_block(server, note_rows(10)), server.gaps) == ([], set())
 
 
 def test_without_repairs_a_cut_is_only_logged(caplog):
@@ -157,13 +313,13 @@ def test_without_repairs_a_cut_is_only_logged(caplog):
     assert (write_block(server, note_rows(10), repairs=False), server.searches(), len(advice(caplog))) == ([], [], 1)
 
 
-def test_a_class_with_replicas_gets_no_search():
+def test_a_class_with_replicas_gets_no_search_and_no_further_write():
     server = DamagedIndex()
     server.cut_next_batch([uid(9)])
     definition = server.near.schema.get("Note") | {"replicationConfig": {"factor": 3}}
-    server.fault = lambda request: answer(definition) if request.target == "/v1/schema/Note" else None
+    server.fault = lambda request: answer(200, definition) if request.target == "/v1/schema/Note" else None
 
-    assert (write_block(server, note_rows(10)), server.searches()) == ([], [])
+    assert (write_block(server, note_rows(10)), server.searches(), server.reindexed) == ([], [], [])
 
 
 def test_ctrl_c_during_a_request_names_the_repair(caplog):
@@ -196,95 +352,3 @@ def test_ctrl_c_outside_a_block_names_the_repair_at_once(caplog):
 
     assert len(advice(caplog)) == 1
     batch.empty_objects()
-
-
-# At the end of an import
-
-
-@pytest.fixture
-def killed():
-    """A server on which a first run of `LARGE` was cut off."""
-    server = DamagedIndex(NOTES | {"vectorIndexType": "flat"})
-    server.fill(LARGE[:10])
-    server.gaps.add(uid(9))
-    return server
-
-
-@pytest.mark.parametrize("if_exists", ["replace", "skip"])
-def test_a_large_import_repairs_the_objects_of_an_earlier_run(killed, if_exists):
-    result = killed.client().batch.import_objects(LARGE, "Note", if_exists=if_exists)
-
-    assert (result.failed, killed.gaps, killed.patched()) == ([], set(), [uid(9)] * 2)
-
-
-def test_a_large_import_with_asyncio_does_too(killed):
-    async def run():
-        async with weaviate.AsyncClient(URL, transport=AsyncTransport(killed)) as client:
-            await client.batch.import_objects(LARGE, "Note")
-
-    asyncio.run(run())
-
-    assert killed.gaps == set()
-
-
-def test_a_small_import_and_one_without_repairs_or_keys_get_no_check(killed):
-    killed.client().batch.import_objects(LARGE[:1000], "Note")
-    killed.client(repairs=False).batch.import_objects(LARGE, "Note")
-    killed.client().batch.import_objects([{"number": row["number"]} for row in LARGE], "Note")
-
-    assert killed.searches() == []
-
-
-def test_an_import_that_creates_its_class_gets_no_check():
-    server = DamagedIndex(None)
-
-    server.client().batch.import_objects(LARGE, "Note")
-
-    assert server.searches() == []
-
-
-def test_an_import_into_a_healthy_class_does_not_ask_for_the_queue(killed, caplog):
-    killed.gaps.clear()
-
-    killed.client().batch.import_objects(LARGE, "Note")
-
-    assert len(killed.searches()) == 2
-    assert [each for each in killed.requests if "/shards" in each.target or each.method == "PATCH"] == []
-    assert not caplog.messages
-
-
-def test_an_import_without_read_tenants_warns_of_a_gap_and_writes_nothing(killed, caplog):
-    killed.fault = refusing("GET", "/shards")
-
-    assert killed.client().batch.import_objects(LARGE, "Note").failed == []
-
-    (line,) = advice(caplog)
-    assert ("read_tenants" in line, killed.patched()) == (True, [])
-
-
-def test_an_import_does_not_wait_for_a_queue(killed, caplog):
-    caplog.set_level(logging.INFO, "weaviate")
-    killed.queue = lambda: 5
-
-    killed.client().batch.import_objects(LARGE, "Note")
-
-    assert (len(advice(caplog, logging.INFO)), advice(caplog), killed.patched()) == (1, [], [])
-
-
-def test_an_import_warns_of_the_objects_that_it_could_not_repair(killed, caplog):
-    killed.heals = False
-
-    assert killed.client().batch.import_objects(LARGE, "Note").failed == []
-
-    assert [uid(9) in line for line in advice(caplog)] == [True]
-
-
-def test_an_import_does_not_extend_a_time_to_live(caplog):
-    expiry = {"enabled": True, "deleteOn": "_lastUpdateTimeUnix", "defaultTtl": 3600}
-    server = DamagedIndex(NOTES | {"objectTtlConfig": expiry})
-    server.fill(LARGE[:10])
-    server.gaps.add(uid(9))
-
-    server.client().batch.import_objects(LARGE, "Note", if_exists="skip")
-
-    assert (["time to live" in line for line in advice(caplog)], server.patched()) == ([True], [])

@@ -1,9 +1,11 @@
 """`weaviate copy` to a server whose vector index lacks the objects of a killed run."""
 
+import time
+
 import pytest
 
-from tests.support.cut_writes import NOTES, DamagedIndex, note_rows, refusing, skip_waits
-from tests.support.definitions import stored, uid
+from tests.support.cut_writes import NOTES, DamagedIndex, is_batch, note_rows, refusing, skip_waits
+from tests.support.definitions import ids, stored, uid
 from tests.support.stand_ins import serving
 from weaviate.connect import Deadline
 
@@ -39,20 +41,39 @@ def copy(command, source, target, monkeypatch):
     return run
 
 
-def test_a_second_run_repairs_the_index_and_a_third_writes_nothing(copy, target):
-    assert (copy().status, target.gaps) == (0, set())
-    assert (copy().status, target.patched()) == (0, [uid(9)] * 2)
+def test_a_second_run_writes_the_cut_request_anew_and_a_third_writes_nothing(copy, source, target):
+    target.unlinked.add(uid(8))
+
+    assert (copy().status, target.gaps, target.unlinked, target.patched()) == (0, set(), set(), [])
+    assert stored(target.near, "Note", "vector") == stored(source.near, "Note", "vector")
+
+    target.requests.clear()
+    assert (copy().status, target.batches(), target.flushes()) == (0, [], [])
+
+
+def test_the_objects_of_other_requests_are_not_written_again(copy, target):
+    target.fill(ROWS[10:])
+
+    copy()
+
+    assert set(target.reindexed) == set(ids(ROWS[:10]))
+
+
+def test_a_copy_ends_with_a_flush_of_what_it_has_written(copy, target):
+    copy()
+
+    assert target.flushes() == [("Note", None)]
 
 
 def test_a_repair_does_not_hide_a_change_of_the_source(copy, source, target):
     def change_source(request):
-        if request.method == "PATCH" and len(target.patched()) == 1:
+        if is_batch(request.target) and request.method == "POST" and len(target.batches()) == 2:
             source.near.data_object.update({"number": -9}, "Note", uid(9))
 
     target.fault = change_source
 
     assert copy().status == 0
-    assert stored(target.near, "Note") == stored(source.near, "Note")
+    assert stored(target.near, "Note")[uid(9)] == {"number": -9}
 
 
 def test_an_object_that_is_newer_at_the_target_is_not_written(copy, target):
@@ -60,16 +81,31 @@ def test_an_object_that_is_newer_at_the_target_is_not_written(copy, target):
 
     copy()
 
-    assert (target.patched(), stored(target.near, "Note")[uid(9)]) == ([], {"number": -9})
+    assert (target.reindexed, stored(target.near, "Note")[uid(9)]) == ([], {"number": -9})
+
+
+@pytest.mark.parametrize("number", [8, 9], ids=["a neighbor", "the gap"])
+def test_an_object_that_another_program_saves_during_the_check_is_not_written(copy, target, number):
+    def save(request):
+        if "/shards" in request.target and sum("/shards" in each.target for each in target.requests) == 3:
+            time.sleep(0.002)
+            target.near.data_object.replace({"number": -1}, "Note", uid(number), vector=[1.0, 0.0, 0.0, 0.0])
+
+    target.fault = save
+
+    copy()
+
+    assert stored(target.near, "Note")[uid(number)] == {"number": -1}
 
 
 def test_a_failed_repair_fails_the_copy_and_names_the_object(copy, target):
-    target.fault = refusing("PATCH", "/objects")
+    refuse = refusing("POST", "/batch/objects")
+    target.fault = lambda request: refuse(request) if len(target.batches()) > 1 else None
 
     done = copy()
 
     assert done.status == 1
-    assert f"{uid(9)}: it is stored, but a vector index lacks it" in done.err
+    assert f"{uid(0)}: it is stored, but a write was cut off" in done.err
     assert len(stored(target.near, "Note")) == 20
 
 
@@ -84,9 +120,9 @@ def test_a_failed_check_names_the_repair_and_the_copy_goes_on(copy, target, capl
 
 def test_an_island_with_objects_of_other_programs_is_reported_and_not_written(copy, target):
     target.fill(note_rows(1, start=50))
-    target.island = [uid(8), uid(50)]
+    target.island = [uid(50), uid(8)]
 
     done = copy()
 
-    assert (done.status, set(target.patched())) == (1, {uid(9)})
-    assert "Rebuild the index" in done.err
+    assert (done.status, target.reindexed, target.patched()) == (1, [], [])
+    assert "call schema.repair_index('Note')" in done.err

@@ -1,16 +1,17 @@
 """Which objects the repair of a vector index writes, and what its patches have. The classes are small and flat."""
 
 import json
-from contextlib import nullcontext
 
 import pytest
 
 from tests.support.cut_writes import NOTES, DamagedIndex, note_rows, refusing
 from tests.support.definitions import uid
 from tests.support.stand_ins import Clock, answer, connection_over
+from weaviate._core.objects import ObjectContent
 from weaviate.connect.transport import connection_error
-from weaviate.data.index_gaps import IndexGaps, _nudged
+from weaviate.data.index_nudges import nudged
 from weaviate.data.index_queue import QueuedVectorsError, UnconfirmedGapsError
+from weaviate.data.index_repair import IndexRepair
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 FLAT = NOTES | {"vectorIndexType": "flat"}
@@ -31,7 +32,7 @@ class Check:
         self.clock = clock or Clock()
         self.connection = connection_over(server, clock=self.clock, retry=None)
         self.connection.server_version, self.connection.apis.choice = "1.39.0", "graphql"
-        self.gaps = IndexGaps(self.connection, name, tenant, "ALL", occasion)
+        self.gaps = IndexRepair(self.connection, name, tenant, occasion, level="ALL")
 
     def repair(self, uuids=(FIRST, SECOND), **options):
         return self.connection.run(self.gaps.repair(uuids, **options))
@@ -58,17 +59,17 @@ def test_a_vector_is_changed_by_one_step_and_restored(tenant, caplog):
     assert restored == plain | ({"tenant": tenant} if tenant else {})
     assert changed["vector"][1:] == restored["vector"][1:]
     assert 0 < abs(changed["vector"][0] / vector[0] - 1) < 1.5e-7
-    assert (check.gaps.has_found_gaps, list(check.gaps.rewritten)) == (True, [SECOND])
+    assert list(check.gaps.rewritten) == [SECOND]
     assert "Note: repaired 1 object that" in caplog.text
 
 
-def test_the_read_and_both_patches_have_the_consistency_level():
+def test_the_reads_and_both_patches_have_the_consistency_level():
     check = Check()
 
     check.repair()
 
     targets = [each.target for each in check.server.requests if each.target.startswith("/v1/objects/")]
-    assert ["consistency_level=ALL" in each for each in targets] == [True] * 3
+    assert ["consistency_level=ALL" in each for each in targets] == [True] * 4
 
 
 def test_an_alias_is_repaired_by_the_name_of_its_class():
@@ -161,7 +162,40 @@ def test_a_multi_vector_is_not_written_on_a_server_that_would_keep_the_changed_o
 
 
 def test_a_multi_vector_is_changed_only_in_its_first_number():
-    assert _nudged([[1.0, 2.0], [3.0, 4.0]]) == [[1.0 + 2**-23, 2.0], [3.0, 4.0]]
+    changed = nudged(ObjectContent({}, {"tokens": [[1.0, 2.0], [3.0, 4.0]]}))
+
+    assert changed.vectors == {"tokens": [[1.0 - 2**-24, 2.0], [3.0, 4.0]]}
+
+
+@pytest.mark.parametrize("zero", [0, 0.0, -0.0, 1e-60])
+def test_a_zero_becomes_the_least_float32(zero):
+    assert nudged(ObjectContent({}, {"": [zero, 1.0]})).vectors == {"": [2**-149, 1.0]}
+
+
+def test_a_vector_that_the_server_is_dropping_is_left_out_and_needs_no_embedding():
+    own = {"vectorizer": {"none": {}}, "vectorIndexType": "flat"}
+    check = Check()
+    check.server.near.schema.delete_class("Note")
+    check.server.near.schema.create_class({"class": "Note", "vectorConfig": {"old": own, "own": own}})
+    check.server.near.data_object.create({}, "Note", SECOND, {"old": [0.0, 1.0], "own": [1.0, 0.0]})
+    vectors = {"old": {"vectorizer": {"text2vec-openai": {}}, "vectorIndexType": "none"}, "own": own}
+    definition = answer(200, check.server.near.schema.get("Note") | {"vectorConfig": vectors})
+    check.server.fault = lambda request: definition if request.target == "/v1/schema/Note" else None
+
+    assert check.repair() == {}
+    assert [list(each["vectors"]) for each in check.patches()] == [["own"], ["own"]]
+
+
+def test_an_object_that_another_program_saves_between_the_read_and_the_patches_is_reported():
+    check = Check("call")
+
+    def save(request):
+        if request.method == "PATCH" and len(check.patches()) == 1:
+            check.server.near.data_object.replace({"number": -1}, "Note", SECOND, vector=[1.0, 0.0, 0.0, 0.0])
+
+    check.server.fault = save
+
+    assert "another program changed it during the repair" in check.repair()[SECOND]
 
 
 # Who writes
@@ -176,7 +210,7 @@ def test_nothing_is_asked_for_no_objects():
 def test_a_healthy_index_gets_no_write():
     check = Check()
 
-    assert (check.repair([FIRST]), check.patches(), check.gaps.has_found_gaps) == ({}, [], False)
+    assert (check.repair([FIRST]), check.patches()) == ({}, [])
 
 
 @pytest.mark.parametrize(("occasion", "patches"), [("call", 2), ("job", 0)])
@@ -199,24 +233,6 @@ def test_an_index_that_needs_probes_is_checked_only_after_a_cut_or_if_the_user_a
     check = Check(occasion, WALKED)
 
     assert (check.repair(**options), len(check.patches())) == ({}, patches)
-
-
-@pytest.mark.parametrize(
-    ("occasion", "expiry", "is_written"),
-    [
-        ("import", {"enabled": True, "deleteOn": "_lastUpdateTimeUnix"}, False),
-        ("import", {"enabled": False, "deleteOn": "_lastUpdateTimeUnix"}, True),
-        ("import", {"enabled": True, "deleteOn": "_creationTimeUnix"}, True),
-        ("job", {"enabled": True, "deleteOn": "_lastUpdateTimeUnix"}, True),
-    ],
-)
-def test_an_import_extends_no_time_to_live(occasion, expiry, is_written):
-    check = Check(occasion, stored={"objectTtlConfig": expiry | {"defaultTtl": 3600}})
-
-    failed = check.repair()
-
-    assert bool(check.patches()) is is_written
-    assert {uuid: "time to live" in reason for uuid, reason in failed.items()} == ({} if is_written else {SECOND: True})
 
 
 # Objects that only look missing
@@ -259,6 +275,17 @@ def test_an_object_gets_no_write_if_it_enters_the_queue_during_the_check(busy):
 
     assert (check.repair(), check.patches()) == ({}, [])
     assert check.clock.slept == [5, 1, 1, 5]
+
+
+def test_an_object_that_a_busy_writer_keeps_saving_gets_no_write():
+    class Writing(Clock):
+        def sleep(self, seconds):
+            super().sleep(seconds)
+            check.server.fill([note_rows(2)[1] | {"number": -1}])
+
+    check = Check(clock=Writing())
+
+    assert (check.repair(), check.patches()) == ({}, [])
 
 
 def test_only_the_queue_of_the_tenant_counts():
@@ -305,21 +332,20 @@ def test_an_object_that_stays_missing_gets_two_tries_and_is_reported():
     assert "writing it again does not repair that" in failed[SECOND]
 
 
-@pytest.mark.parametrize(("occasion", "raises"), [("job", True), ("import", False)])
-def test_only_a_job_waits_for_the_queue_to_confirm_a_repair(occasion, raises):
-    check = Check(occasion)
+def test_a_repair_waits_for_the_queue_before_it_counts_as_failed():
+    check = Check()
     check.server.heals = False
     check.server.queue = lambda: len(check.patches())
 
-    with pytest.raises(QueuedVectorsError) if raises else nullcontext():
-        assert check.repair() == {}
+    with pytest.raises(QueuedVectorsError):
+        check.repair()
 
     assert len(check.patches()) == 2
 
 
 @pytest.mark.parametrize(("occasion", "tried"), [("job", 2), ("call", 5)])
 def test_only_a_repair_that_the_user_asked_for_goes_on_after_a_round_of_failures(occasion, tried, monkeypatch):
-    monkeypatch.setattr("weaviate.data.index_gaps._REPAIRS_PER_ROUND", 2)
+    monkeypatch.setattr("weaviate.data.index_repair._REPAIRS_PER_ROUND", 2)
     check = Check(occasion)
     check.server.fill(note_rows(4, start=2))
     gaps = [uid(number) for number in range(1, 6)]
@@ -333,7 +359,7 @@ def test_only_a_repair_that_the_user_asked_for_goes_on_after_a_round_of_failures
 
 
 def test_a_round_with_one_failure_does_not_end_the_repair(monkeypatch):
-    monkeypatch.setattr("weaviate.data.index_gaps._REPAIRS_PER_ROUND", 2)
+    monkeypatch.setattr("weaviate.data.index_repair._REPAIRS_PER_ROUND", 2)
     check = Check()
     check.server.fill(note_rows(2, start=2))
     gaps = [uid(number) for number in range(1, 4)]
@@ -389,12 +415,13 @@ def test_an_island_is_written_and_the_objects_on_its_shore_are_not(occasion, num
     assert (check.server.island, check.server.unlinked) == ([], set())
 
 
-def test_a_flat_index_needs_no_update_times():
+def test_a_flat_index_needs_the_update_times_only_of_its_gaps():
     check = Check()
 
     check.repair()
 
-    assert [each for each in check.server.requests if b"lastUpdateTimeUnix" in (each.content or b"")] == []
+    reads = [each.content for each in check.server.requests if b"lastUpdateTimeUnix" in (each.content or b"")]
+    assert [FIRST.encode() in each for each in reads] == [False, False]
 
 
 def test_the_objects_of_a_cut_request_are_found_in_every_part_of_a_long_list(monkeypatch):
@@ -466,7 +493,7 @@ def test_an_island_that_cannot_be_written_gets_one_try():
 
 
 def test_the_node_that_began_an_island_is_written_first(monkeypatch):
-    monkeypatch.setattr("weaviate.data.index_gaps._REPAIRS_AT_ONCE", 1)
+    monkeypatch.setattr("weaviate.data.index_repair._REPAIRS_AT_ONCE", 1)
     check = with_graph()
     check.server.island = [uid(6), FIRST]
 

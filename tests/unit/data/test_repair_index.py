@@ -14,6 +14,7 @@ from tests.support.cut_writes import NOTES, DamagedIndex, note_rows, refusing, s
 from tests.support.definitions import prop, stored, uid
 from tests.support.stand_ins import URL, AsyncTransport, Clock, answer, connection_over
 from weaviate.config import Retry
+from weaviate.connect.peer import Peer
 from weaviate.connect.transport import connection_error
 from weaviate.exceptions import ClassNotFoundError, WeaviateBaseError
 from weaviate.schema import Schema
@@ -121,6 +122,46 @@ def test_a_terminal_shows_the_progress(monkeypatch, capsys):
 
     shown = capsys.readouterr().err
     assert [f"{verb} Note" in shown for verb in ("Listing", "Checking", "Repairing")] == [True] * 3
+
+
+def test_a_repair_ends_with_a_flush_and_a_healthy_class_gets_none():
+    server = damaged(39)
+    connection = connection_over(server)
+    connection.server_version, connection.apis.choice = "1.39.0", "graphql"
+    connection.apis.peer = Peer("forwarding", "server", has_version=True)
+
+    for _ in range(2):
+        Schema(connection).repair_index("Note")
+
+    assert server.flushes() == [("Note", None)]
+
+
+# Places
+
+
+def with_places(count):
+    """Return a server with a class without vectors. Two objects share each place, and one has none."""
+    server = DamagedIndex({"class": "Note", "vectorizer": "none", "properties": [prop("at", "geoCoordinates")]})
+    for number in range(count):
+        server.near.data_object.create({"at": {"latitude": 50.0, "longitude": number // 2}}, "Note", uid(number))
+    server.near.data_object.create({}, "Note", uid(count))
+    return server
+
+
+def test_a_place_that_geo_filters_miss_is_repaired_and_stays_where_it_is():
+    server = with_places(6)
+    server.gaps.update(uids(0, 3))
+    before = stored(server.near, "Note")
+
+    assert (repair(server), server.gaps) == (uids(0, 3), set())
+    assert stored(server.near, "Note") == before
+
+
+def test_healthy_places_get_one_search_each_and_no_write():
+    server = with_places(6)
+
+    assert (repair(server), server.patched()) == ([], [])
+    assert sum(b"WithinGeoRange" in (each.content or b"") for each in server.requests) == 6
 
 
 # Nodes without links
