@@ -33,7 +33,7 @@ from tests.support.stand_ins import answer
 if TYPE_CHECKING:
     from weaviate.connect import Request, Response
 
-LAST_RELEASE = "e915be90"
+LAST_RELEASE = "cb341286"
 VECTORIZER = "text2vec-ollama"
 
 PROPERTIES = [{"name": "title", "dataType": ["text"]}, {"name": "number", "dataType": ["int"]}]
@@ -49,6 +49,8 @@ WORKS = (
     Work("import of 20,000 typed objects", 8, imports=20_000, warms_up=False),
     Work("import of 5,000 dicts", 15, imports=5000, warms_up=False),
     Work("import of 5,000 streamed dicts", 15, imports=5000, warms_up=False),
+    Work("100,000 keyed rows again", 5),
+    Work("10 keyed rows again", 40, 5),
     Work("update of 1,000 dicts", 15),
     Work("update of 1,000 streamed dicts", 15),
     Work("update of 1,000 dicts, with a tenant and a vectorizer", 8),
@@ -57,7 +59,7 @@ WORKS = (
 )
 
 PROGRAM = """
-import sys, time, uuid
+import functools, random, sys, time, uuid
 from concurrent.futures import ThreadPoolExecutor
 
 url, *sys.path[:0] = sys.argv[1:]
@@ -80,6 +82,14 @@ def film_page(page):
 def events_since(name):
     where = {"path": [name], "operator": "GreaterThan", "valueDate": "2021-06-01T00:00:00Z"}
     return client.query.get("Event", ["day"]).with_where(where).with_limit(10).do()["data"]["Get"]["Event"][9]
+
+@functools.cache
+def keyed_rows(count):
+    draw = random.Random(1).random
+    return [{"title": f"Part {number}", "vector": [draw() for _ in range(32)]} for number in range(count)]
+
+def import_keyed(count):
+    client.batch.import_objects(keyed_rows(count), "Keyed", uuid="title", progress=False)
 
 def set_and_remove_text():
     for summary in "Ebb and flow", None:
@@ -105,6 +115,8 @@ works = {
     ),
     "import of 5,000 dicts": lambda: client.batch.import_objects(rows, "Imported", progress=False),
     "import of 5,000 streamed dicts": lambda: client.batch.import_objects(iter(rows), "Imported", progress=False),
+    "100,000 keyed rows again": lambda: import_keyed(100_000),
+    "10 keyed rows again": lambda: import_keyed(10),
     "update of 1,000 dicts": lambda: client.batch.update_objects("Article", changes, progress=False),
     "update of 1,000 streamed dicts": lambda: client.batch.update_objects("Article", iter(changes), progress=False),
     "update of 1,000 dicts, with a tenant and a vectorizer": lambda: client.batch.update_objects(
@@ -203,6 +215,7 @@ def compare(works: list[Work], commit: str) -> None:
             for number in range(1000):
                 values = {"title": f"Part {number % 20}", "number": number}
                 batch.add_data_object(values, "Article", UUID(int=number + 1), vector=[9, number])
+        client.schema.create_class({"class": "Keyed", "properties": PROPERTIES[:1]})  # the warm-up fills it
         store_films(client)
         store_events(client)
         store_memos(client, provider)

@@ -1,10 +1,13 @@
 """Cancel imports at a drawn moment, run them again, and count the objects that a vector search misses.
 
-    python -m tests.programs.cut_imports 1.39 100 [--first SEED] [--cores 16] [--shards 3]
+    python -m tests.programs.cut_imports 1.39 100 [--first SEED] [--cores 16] [--shards 3] [--max-connections 8]
 
-Each class is searched after a second run without repairs, after `schema.repair_index`, and after the index's cleanup.
-A server cuts off as many inserts as it has workers, so --cores lets it behave like a larger machine. The exit status is
-1 if a repair has made a loss larger.
+Each class is searched after the second run, after `schema.repair_index`, and after the index's cleanup. The second run
+sends --workers requests at once, and makes no repair with --without-repairs.
+
+A server cuts off as many inserts as it has workers, so --cores lets it behave like a larger machine. With fewer
+connections, more nodes of an hnsw graph have upper layers, and so more cuts begin an island. The exit status is 1 if
+`repair_index` or the cleanup has made a loss larger.
 """
 
 import argparse
@@ -12,6 +15,7 @@ import asyncio
 import logging
 import sys
 import time
+import warnings
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
@@ -27,17 +31,22 @@ CLEANUP_SECONDS = 30
 
 
 class Trial:
-    def __init__(self, url, shards, seed):
+    def __init__(self, url, arguments, seed):
+        self.arguments = arguments
         self.url, self.name = url, f"Cut{seed}"
         self.client = weaviate.Client(url)
         self.random = Random(seed)
         self.losses = []
+        self.has_failed = False
         self.client.schema.create_class(
             {
                 "class": self.name,
                 "vectorizer": "none",
-                "vectorIndexConfig": {"cleanupIntervalSeconds": CLEANUP_SECONDS},
-                "shardingConfig": {"desiredCount": shards},
+                "vectorIndexConfig": {
+                    "cleanupIntervalSeconds": CLEANUP_SECONDS,
+                    "maxConnections": arguments.max_connections,
+                },
+                "shardingConfig": {"desiredCount": arguments.shards},
                 "properties": [prop("number", "int")],
             }
         )
@@ -69,7 +78,9 @@ class Trial:
             for number in range(OBJECTS)
         ]
         asyncio.run(self.cancel_import(objects))
-        self.client.with_options(repairs=False).batch.import_objects(objects, self.name, vector="vector")
+        second = self.client.with_options(repairs=not self.arguments.without_repairs)
+        second.batch.configure(num_workers=self.arguments.workers, callback=None)
+        self.has_failed = bool(second.batch.import_objects(objects, self.name, vector="vector").failed)
         self.count_loss()
         repaired = self.client.schema.repair_index(self.name)
         self.count_loss()
@@ -84,17 +95,23 @@ def main():
     parser.add_argument("--first", type=int, default=0)
     parser.add_argument("--cores", default="2")
     parser.add_argument("--shards", type=int, default=1)
+    parser.add_argument("--max-connections", type=int, default=32)
+    parser.add_argument("--workers", type=int, default=1)
+    parser.add_argument("--without-repairs", action="store_true")
     arguments = parser.parse_args()
     logging.disable(logging.WARNING)
+    warnings.simplefilter("ignore")
     with servers.temporary(arguments.version, {"GOMAXPROCS": arguments.cores}) as server:
-        new_trial = partial(Trial, server.url, arguments.shards)
+        new_trial = partial(Trial, server.url, arguments)
         seeds = range(arguments.first, arguments.first + arguments.cuts)
         with ThreadPoolExecutor(2) as pool:  # one repairs while the other confirms its gaps
             trials = list(pool.map(lambda seed: new_trial(seed).run(), seeds))
         time.sleep(2 * CLEANUP_SECONDS)
         for trial in trials:
             trial.count_loss()
-    for stage, title in enumerate(["without a repair", "after repair_index", "after the cleanup"]):
+    silent = [trial.losses[0] for trial in trials if not trial.has_failed]
+    print(f"{len(trials) - len(silent)} second runs reported failed rows. The others lack {sum(silent)} objects")
+    for stage, title in enumerate(["after the second run", "after repair_index", "after the cleanup"]):
         losses = [trial.losses[stage] for trial in trials]
         print(
             f"{title}: {sum(map(bool, losses))} of {len(losses)} lack objects, {sum(losses)} in all, at most {max(losses)}"
