@@ -176,6 +176,10 @@ class DamagedIndex(DisguisedLocalMode):
         for uuid in self.unlisted if request.target == "/v1/graphql" and "nearObject" not in text else ():
             text = text.replace(uuid, uid(10**7)).replace(uuid.replace("-", ""), uid(10**7))
             request = replace(request, content=text.encode())
+        if request.target == "/v1/graphql" and "Aggregate" in text and "nearVector" in text:
+            for uuid in self.gaps:
+                text = text.replace(uuid, uid(10**7))
+            return send(replace(request, content=text.encode()))
         if request.target == "/v1/graphql" and re.search("near(Vector|Object)|WithinGeoRange", text):
             return self._search(request, send, json.loads(text)["query"])
         if is_batch(request.target) and request.method == "POST":

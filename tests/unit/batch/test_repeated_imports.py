@@ -244,6 +244,12 @@ def test_a_large_second_run_costs_one_search_for_each_request():
     assert not [each for each in requests if "/shards" in each]
 
 
+def test_new_rows_among_stored_ones_cost_a_second_count(killed):
+    killed.gaps.clear()
+
+    assert requests_of(killed, note_rows(15), "Note").count("POST /graphql") == 2
+
+
 def test_rows_without_vectors_cost_no_further_request(killed):
     rows = [{"id": row["id"], "number": row["number"]} for row in SMALL]
 
