@@ -23,8 +23,6 @@ from pathlib import Path
 from random import Random
 from unittest.mock import patch
 
-import pytest
-
 import weaviate
 from tests.programs.three_nodes import server_or_cluster
 from tests.support.cut_writes import cut_batch, cutting_proxy, is_batch, long_text, wait_until_stored
@@ -39,7 +37,8 @@ CLASS = {"class": NAME, "vectorizer": "none", "properties": [prop("text", "text"
 
 
 def is_mixed(item, tolerance):
-    return item["vector"] != pytest.approx(drawn_vector(item["properties"]["text"], 64), rel=0, abs=tolerance)
+    pairs = zip(item["vector"], drawn_vector(item["properties"]["text"], 64), strict=True)
+    return any(abs(stored - own) > tolerance for stored, own in pairs)
 
 
 def write_block(client):
