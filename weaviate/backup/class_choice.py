@@ -137,7 +137,7 @@ class Restore:
     def _check_aliases(self) -> Flow[None]:
         """Raise `ValueError` if the restore would bring back a class whose name then leads to another version."""
         self._aliases = yield from read_aliases(self._connection.apis.release)
-        if not any(is_later_version(name, alias) for alias, name in self._aliases.items()):
+        if not any(map(_has_version, self._aliases.values())):
             return
         classes = yield from self._known_classes()
         if not classes:
@@ -155,9 +155,10 @@ class Restore:
     def _stranded(self, aliases: Mapping[str, str], classes: Collection[str]) -> Iterator[tuple[str, str, str]]:
         """Yield each alias that stays on a version which `classes` lack, with that class and the chosen version."""
         for alias, current in aliases.items():
-            if current in classes or not is_later_version(current, alias):
+            if current in classes or not _has_version(current):
                 continue
-            versions = [name for name in classes if name == alias or is_later_version(name, alias)]
+            stem, _ = split_version(current)  # it differs from `alias` if the user has created that
+            versions = [name for name in classes if split_version(name)[0] == stem]
             chosen = [name for name in versions if self._is_chosen_as(alias, name)]
             if chosen:
                 yield alias, current, max(chosen, key=split_version)
@@ -221,6 +222,10 @@ def _class_names(given: Any, argument: str, server_version: str) -> list[str]:
         elif "[" in name:
             raise ValueError(f"{name!r} in {argument} is no pattern for the server: add * or ?, or name each class")
     return names
+
+
+def _has_version(name: str) -> bool:
+    return split_version(name)[0] != name
 
 
 def _is_pattern(name: str) -> bool:

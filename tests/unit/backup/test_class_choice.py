@@ -218,3 +218,15 @@ def test_a_kept_class_is_restored_beside_the_current_class_of_the_same_backup(cl
     client.schema.delete_class("AuditLog_v2")
 
     assert restore(client, exclude_classes=["AuditLog_v3", "Salary"], wait_for_completion=True) == ["AuditLog_v2"]
+
+
+def test_a_restore_that_would_leave_an_alias_of_the_user_on_a_later_version_is_refused(client):
+    client.alias.create("Audits", "AuditLog")
+    save(client)
+    migrate(client, "int", name="Audits")
+    client.schema.delete_class("Salary")
+
+    with pytest.raises(ValueError, match=r"Audits leads to AuditLog_v2 now.*overwrite_aliases=True"):
+        restore(client)
+    restore(client, overwrite_aliases=True, wait_for_completion=True)
+    assert client.schema.get("Audits")["class"] == "AuditLog"
