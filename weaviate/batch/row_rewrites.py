@@ -8,9 +8,17 @@ from __future__ import annotations
 
 from dataclasses import replace
 from functools import partial
+from hashlib import sha256
 from typing import TYPE_CHECKING, TypeVar
 
-from weaviate._core.definitions import module_of, replication_factor, section, vectors_by_name, without_dropped_vectors
+from weaviate._core.definitions import (
+    module_of,
+    names_of_hashes,
+    replication_factor,
+    section,
+    vectors_by_name,
+    without_dropped_vectors,
+)
 from weaviate._core.objects import ObjectContent, vector_fields, vectors_of, writable_vectors
 from weaviate._server.catalog import visible_class
 from weaviate._server.objects import has_content
@@ -49,6 +57,7 @@ T = TypeVar("T")
 _RETRIES = 2
 _SHRINK_AFTER_TIMEOUT = 4
 
+_CHANGED = "a vector index lacks it, and it is no longer stored as it was sent"
 _BESIDE_ISLAND = "it is stored, but vector searches miss it. An earlier cut has hit other objects too"
 
 
@@ -93,18 +102,25 @@ class RowRewrites:
         if not rows:
             return {}
         definition = yield from self._read_class(items[0].class_name)
+        gaps = IndexGaps(self._connection, items[0].class_name, items[0].tenant, "import", definition=definition)
         if definition is None:
             self._warn_of_unknown_embeddings(rows)
-        elif replication_factor(definition) > 1:  # a cut does not reach the writes of replicas
+            return (yield from self._close_gaps(rows, gaps, {}))
+        if replication_factor(definition) > 1:  # a cut does not reach the writes of replicas
             return {}
-        else:
-            rows = yield from self._with_stored_embeddings(rows, definition)
+        complete = yield from self._with_stored_embeddings(rows, definition)
+        failed = yield from self._close_gaps(complete, gaps, definition)
+        changed = [item for item in rows if item not in complete]
+        return failed | (yield from _failures_for_gaps(changed, gaps, f"{_CHANGED}: {_advice(items[0])}"))
+
+    def _close_gaps(
+        self, rows: dict[Item, JsonObject], gaps: IndexGaps, definition: JsonObject
+    ) -> Flow[dict[Item, str]]:
+        """Write the rows anew that have a vector or a place, unless that would do harm."""
         rows = {item: row for item, row in rows.items() if _nudged_row(row)}
-        gaps = IndexGaps(self._connection, items[0].class_name, items[0].tenant, "import", definition=definition)
         names = {name for row in rows.values() for name in vectors_of(row)}
-        if harm := harm_of_nudge(definition or {}, names, self._connection.apis.release):
-            missing = set((yield from gaps.find([item.uuid for item in rows], were_cut=True)))
-            return {item: f"it is stored, but a vector index lacks it. {harm}" for item in rows if item.uuid in missing}
+        if harm := harm_of_nudge(definition, names, self._connection.apis.release):
+            return (yield from _failures_for_gaps(rows, gaps, f"it is stored, but a vector index lacks it. {harm}"))
         if any(item.follows_gap for item in rows) and (left := (yield from self._beside_other_island(rows, gaps))):
             return left
         return (yield from self._write_until_found(rows, gaps))
@@ -123,11 +139,7 @@ class RowRewrites:
             missing = stranded.union((yield from gaps.find(uuids, were_cut=True)))
         except CHECK_ERRORS:  # a key that may not search, or queued vectors
             return {}
-        return {
-            item: f"{_BESIDE_ISLAND}: call {repair_call(item.class_name, item.tenant)}"
-            for item in rows
-            if item.uuid in missing
-        }
+        return {item: f"{_BESIDE_ISLAND}: {_advice(item)}" for item in rows if item.uuid in missing}
 
     def _read_class(self, name: str) -> Flow[JsonObject | None]:
         """Return a class, or None if it can't be read. Rows with their own vectors do without it."""
@@ -155,7 +167,7 @@ class RowRewrites:
         reads = [self._retried(partial(read_item, item, self._level)) for item in lacking]
         found = yield from concurrently(reads, LOOKUPS_AT_ONCE)
         for item, stored in zip(lacking, found, strict=True):
-            if stored and (yield from has_content(stored, rows[item], definition)):
+            if stored and (yield from has_content(stored, _with_hashes(rows[item], definition), definition)):
                 complete[item] = rows[item] | vector_fields(writable_vectors(stored, definition))
         return complete
 
@@ -221,11 +233,29 @@ class RowRewrites:
         return self._patience.retry_flow(attempt, retries=_RETRIES)
 
 
+def _failures_for_gaps(items: Collection[Item], gaps: IndexGaps, reason: str) -> Flow[dict[Item, str]]:
+    """Return `reason` for each object that an index lacks. This is for objects that may not be written anew."""
+    missing = set((yield from gaps.find([item.uuid for item in items], were_cut=True)))
+    return {item: reason for item in items if item.uuid in missing}
+
+
+def _advice(item: Item) -> str:
+    return f"call {repair_call(item.class_name, item.tenant)}"
+
+
 def _unrepaired(item: Item, cause: str) -> str:
     return (
         "it is stored, but a write was cut off, so vector searches may miss it. "
-        f"Write it again, and then call {repair_call(item.class_name, item.tenant)}. The repair failed: {cause}"
+        f"Write it again, and then {_advice(item)}. The repair failed: {cause}"
     )
+
+
+def _with_hashes(row: JsonObject, definition: JsonObject) -> JsonObject:
+    """Return a row with each value of the type `blobHash` as the server stores it."""
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/schema/data_type_hash.go#L27-L30
+    properties = section(row, "properties")
+    blobs = {name: properties[name] for name in names_of_hashes(definition) if isinstance(properties.get(name), str)}
+    return row | {"properties": properties | {name: sha256(blob.encode()).hexdigest() for name, blob in blobs.items()}}
 
 
 def _nudged_row(row: JsonObject) -> JsonObject | None:

@@ -161,29 +161,67 @@ def test_rows_are_written_anew_in_smaller_requests_after_a_timeout():
     assert as_after_a_plain_write(server, note_rows(10))
 
 
-def test_computed_vectors_are_written_anew_without_another_embedding():
-    embedded = []
+class Embedding(DamagedIndex):
+    """A server with a vectorizer. `texts` has what it has embedded."""
 
-    def embed(texts):
-        embedded.extend(texts)
+    def __init__(self):
+        self.texts = []
+        properties = [prop("text", "text"), prop("scan", "blobHash")]
+        super().__init__(
+            {"class": "Note", "vectorizer": "text2vec-openai", "properties": properties}, vectorizer=self.embed
+        )
+
+    def embed(self, texts):
+        self.texts += texts
         return [[float(len(text)), 1.0] for text in texts]
 
-    definition = {"class": "Note", "vectorizer": "text2vec-openai", "properties": [prop("text", "text")]}
-    server = DamagedIndex(definition, vectorizer=embed)
-    server.cut_next_batch([uid(0), uid(1)], error="ReadTimeout")
+    def write_notes(self, **more):
+        with self.client(retry=QUICK).batch(callback=None) as batch:
+            for number in range(2):
+                batch.add_data_object({"text": f"note {number}", **more}, "Note", uid(number))
+        return batch.failed_objects
 
-    def edit_first(request):
-        if request.target == "/v1/schema/Note":
-            server.near.data_object.replace({"text": "edited"}, "Note", uid(0), vector=[7.0, 7.0])
+    def edit_before_the_rewrite(self, vector):
+        def edit(request):
+            if request.target == "/v1/schema/Note":
+                self.near.data_object.update({"text": "edited"}, "Note", uid(0), vector=vector)
 
-    server.fault = edit_first
+        self.fault = edit
 
-    with server.client(retry=QUICK).batch as batch:
-        for number in range(2):
-            batch.add_data_object({"text": f"note {number}"}, "Note", uid(number))
 
-    assert (len(embedded), server.gaps) == (2, {uid(0)})
-    assert stored(server.near, "Note", "vector") == {uid(0): [7.0, 7.0], uid(1): [len(embedded[1]), 1.0]}
+@pytest.mark.parametrize("more", [{}, {"scan": "aGk="}], ids=["a text", "beside a hashed blob"])
+def test_computed_vectors_are_written_anew_without_another_embedding(more):
+    server = Embedding()
+    server.cut_next_batch([uid(0), uid(1)])
+    embedded = []
+    server.fault = at_batch(server, 3, lambda _: embedded.extend(server.texts))
+
+    assert (server.write_notes(**more), server.gaps, server.texts) == ([], set(), embedded)
+    assert list(stored(server.near, "Note", "vector").values()) == [[len(server.texts[0]), 1.0]] * 2
+
+
+def test_an_object_that_another_program_has_saved_since_keeps_its_text_and_vector():
+    server = Embedding()
+    server.cut_next_batch([uid(1)], error="ReadTimeout")
+    server.edit_before_the_rewrite([7.0, 7.0])
+
+    assert (server.write_notes(), server.gaps) == ([], set())
+    assert (stored(server.near, "Note")[uid(0)], stored(server.near, "Note", "vector")[uid(0)]) == (
+        {"text": "edited"},
+        [7.0, 7.0],
+    )
+
+
+def test_such_an_object_is_reported_if_the_index_still_lacks_it():
+    server = Embedding()
+    server.cut_next_batch([uid(0)], error="ReadTimeout")
+    server.edit_before_the_rewrite([7.0, 7.0])
+
+    with pytest.warns(UserWarning, match="not stored"):
+        (failed,) = server.write_notes()
+
+    assert (failed.uuid, ADVICE in failed.reason) == (uid(0), True)
+    assert stored(server.near, "Note")[uid(0)] == {"text": "edited"}
 
 
 def test_a_place_is_written_anew_and_ends_where_it_was():
