@@ -86,7 +86,9 @@ class IndexRepair(IndexGaps):
             for index, uuids in gaps.items():
                 gaps[index] = yield from self._still_missing(index, [uuid for uuid in uuids if uuid not in failed])
             missing = missing_from_any(gaps)
-        return failed | dict.fromkeys(missing, _UNREPAIRED)
+        # A patch that has succeeded puts a place into its index. Among many equal places, no search reaches some.
+        lacking = {index: uuids for index, uuids in gaps.items() if index.proves_gaps}
+        return failed | dict.fromkeys(missing_from_any(lacking), _UNREPAIRED)
 
     # Nodes without links
 

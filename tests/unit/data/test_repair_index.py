@@ -157,6 +157,14 @@ def test_a_place_that_geo_filters_miss_is_repaired_and_stays_where_it_is():
     assert stored(server.near, "Note") == before
 
 
+def test_a_place_that_no_search_reaches_after_its_patches_is_no_failure():
+    server = with_places(6)
+    server.gaps.add(uid(0))
+    server.heals = False
+
+    assert (repair(server), server.patched()) == (uids(0), uids(0) * 4)
+
+
 def test_healthy_places_get_one_search_each_and_no_write():
     server = with_places(6)
 
