@@ -84,7 +84,8 @@ class Trial:
         self.count_loss()
         repaired = self.client.schema.repair_index(self.name)
         self.count_loss()
-        print(f"{self.name}: {self.losses[0]} lost, {len(repaired)} written, {self.losses[1]} left", flush=True)
+        lost = f"{self.losses[0]} lost{' and reported' if self.has_failed else ''}"
+        print(f"{self.name}: {lost}, {len(repaired)} written, {self.losses[1]} left", flush=True)
         return self
 
 

@@ -133,7 +133,7 @@ class RowRewrites:
         """
         uuids = [item.uuid for item in rows]
         try:
-            _, stranded = yield from gaps.probe(uuids)
+            stranded = yield from gaps.stranded(uuids)
             if stranded.issubset(uuids):
                 return {}
             missing = stranded.union((yield from gaps.find(uuids, were_cut=True)))
