@@ -34,7 +34,6 @@ from weaviate.connect.flow import concurrently
 from weaviate.connect.operations import expect
 from weaviate.data.index_gaps import (
     CHECK_ERRORS,
-    ISLAND_ROUNDS,
     ON_ISLAND,
     IndexGaps,
     checking_connection,
@@ -123,7 +122,7 @@ class RowRewrites:
             return (yield from _failures_for_gaps(rows, gaps, f"it is stored, but a vector index lacks it. {harm}"))
         if any(item.follows_gap for item in rows) and (left := (yield from self._beside_other_island(rows, gaps))):
             return left
-        return (yield from self._write_until_found(rows, gaps))
+        return (yield from self._write_and_probe(rows, gaps))
 
     def _beside_other_island(self, rows: Collection[Item], gaps: IndexGaps) -> Flow[dict[Item, str]]:
         """Return failures for the missing rows, if an earlier run has left an island with objects of other requests.
@@ -171,27 +170,23 @@ class RowRewrites:
                 complete[item] = rows[item] | vector_fields(writable_vectors(stored, definition))
         return complete
 
-    def _write_until_found(self, rows: dict[Item, JsonObject], gaps: IndexGaps) -> Flow[dict[Item, str]]:
-        """Write rows anew, and again those that a search then misses in an hnsw graph.
+    def _write_and_probe(self, rows: dict[Item, JsonObject], gaps: IndexGaps) -> Flow[dict[Item, str]]:
+        """Write rows anew, and once more those that have lost their links among the many nodes that were just deleted.
 
-        They have joined an island, or have lost their links among the many nodes that were just deleted. A healthy
-        graph has some nodes that no search reaches too, so only a row that stays on an island fails.
+        A healthy graph has some nodes that no search reaches too, so these don't fail. A row that has joined an island
+        does. Writing it again would not help, because the island is as near as before.
         """
-        failed: dict[Item, str] = {}
-        stranded: set[str] = set()
-        for number in range(ISLAND_ROUNDS):
-            if not rows:
-                break
-            failed |= yield from self._write_twice(rows)
-            if number > 0 and not stranded:
-                return failed
-            try:
-                missed, stranded = yield from gaps.probe([item.uuid for item in rows])
-            except CHECK_ERRORS:  # a key that only writes, or queued vectors
-                return failed
-            again = missed | stranded
-            rows = {item: row for item, row in rows.items() if item.uuid in again and item not in failed}
-        return failed | {item: ON_ISLAND for item in rows if item.uuid in stranded}
+        if not rows:
+            return {}
+        failed = yield from self._write_twice(rows)
+        try:
+            missed, stranded = yield from gaps.probe([item.uuid for item in rows])
+        except CHECK_ERRORS:  # a key that only writes, or queued vectors
+            return failed
+        failed = {item: ON_ISLAND for item in rows if item.uuid in stranded} | failed
+        if again := {item: row for item, row in rows.items() if item.uuid in missed and item not in failed}:
+            failed |= yield from self._write_twice(again)
+        return failed
 
     def _write_twice(self, rows: dict[Item, JsonObject]) -> Flow[dict[Item, str]]:
         """Write all rows nudged, and then as they are. A cut can meet the second write too, so a retry repeats both."""

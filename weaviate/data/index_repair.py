@@ -22,7 +22,7 @@ from weaviate.connect import operations
 from weaviate.connect.flow import concurrently
 from weaviate.connect.operations import expect
 from weaviate.data.index_flush import try_to_flush
-from weaviate.data.index_gaps import ISLAND_ROUNDS, ON_ISLAND, IndexGaps, in_parts, missing_from_any
+from weaviate.data.index_gaps import ON_ISLAND, IndexGaps, in_parts, missing_from_any
 from weaviate.data.index_nudges import harm_of_nudge, nudged
 from weaviate.data.object_reader import ObjectReader
 from weaviate.exceptions import WeaviateBaseError
@@ -40,6 +40,9 @@ T = TypeVar("T")
 
 _REPAIRS_PER_ROUND = 20
 _REPAIRS_AT_ONCE = 4
+
+_ISLAND_ROUNDS = 8
+"""An object that is written again can join what is left of its island. Each round leaves a small part of it."""
 
 _UNREPAIRED = "it is stored, but a vector index lacks it, and writing it again does not repair that"
 _RACED = "another program changed it during the repair, which may have undone its new vector. Write it again"
@@ -109,7 +112,7 @@ class IndexRepair(IndexGaps):
 
     def _repair_graph(self, index: VectorIndex, suspects: list[str], uuids: Collection[str]) -> Flow[dict[str, str]]:
         """Write the islands and the objects that a probe misses again, until no probe ends on an island."""
-        for _ in range(ISLAND_ROUNDS):
+        for _ in range(_ISLAND_ROUNDS):
             probes = yield from index.probe_after_cut(suspects)
             missed = [uuid for uuid, probe in probes.items() if probe.is_missed]
             stranded = [uuid for uuid, probe in probes.items() if probe.island]

@@ -87,23 +87,21 @@ def test_the_last_of_two_objects_with_one_uuid_is_written_anew():
     assert (stored(server.near, "Note"), server.gaps) == ({uid(0): {"number": 1}}, set())
 
 
-def test_a_row_that_has_joined_an_island_is_written_once_more():
+def test_a_row_that_loses_its_links_when_it_is_written_anew_is_written_once_more():
     server = DamagedIndex()
     server.cut_next_batch([uid(9)])
 
     def after_the_rewrite(request):
-        if b"nearObject" in (request.content or b"") and len(server.batches()) == 4 and not server.island:
-            server.island = [uid(3), uid(4)]
+        if b"nearObject" in (request.content or b"") and len(server.batches()) == 4:
+            server.unlinked.add(uid(3))
 
     server.fault = after_the_rewrite
 
-    assert write_block(server, note_rows(10)) == []
-
-    assert (server.island, server.unlinked) == ([], set())
-    assert [ids(batch) for batch in server.batches()[4:]] == [[uid(3), uid(4)]] * 2
+    assert (write_block(server, note_rows(10)), server.unlinked) == ([], set())
+    assert [ids(batch) for batch in server.batches()[4:]] == [[uid(3)]] * 2
 
 
-def test_a_row_that_stays_on_the_island_of_another_object_is_reported():
+def test_a_row_that_joins_the_island_of_another_object_is_reported():
     server = DamagedIndex()
     server.fill(note_rows(1, start=50))
     server.cut_next_batch([uid(9)])
