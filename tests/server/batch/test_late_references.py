@@ -96,7 +96,7 @@ def pages(client, make_pages):
 def change_a_type(client, name):
     definition = client.schema.get(name)
     definition["properties"][1]["dataType"] = ["number"]
-    client.schema.apply({"classes": [definition]})
+    client.schema.apply({"classes": [definition]}, accept="times")
 
 
 @pytest.mark.parametrize("vectors", [None, [*map(drawn_vector, PARENTS)]], ids=["without vectors", "with vectors"])
