@@ -129,7 +129,7 @@ def declared_expiry(subject: object, connection: BaseConnection) -> JsonObject |
     """Return the definition of a typed class, or of a typed object's class, if its expired objects count as gone."""
     kind = subject if isinstance(subject, type) else type(subject)
     declared: JsonObject | None = getattr(kind, "__expiring__", None)
-    return declared if declared and connection.repairs and not connection.apis.peer.invents_responses else None
+    return declared if declared and connection.repairs else None
 
 
 def current_expiry(
@@ -142,8 +142,6 @@ def current_expiry(
     time in seconds.
     """
     apis = connection.apis
-    if apis.peer.invents_responses:
-        return None
     catalog = Catalog.of(connection)
     key = "expiry", name, TimeToLive.hiding(declared)
     known = catalog.recall(key)

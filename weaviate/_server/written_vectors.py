@@ -51,12 +51,12 @@ def fit_vectors(body: JsonObject, apis: ServerApis) -> Flow[JsonObject]:
 
 def takes_default_name(apis: ServerApis) -> bool:
     """Return True if objects should be sent `with_vector_names`."""
-    return apis.release >= _FIRST_WITH_DEFAULT_NAME and not apis.peer.invents_responses
+    return apis.release >= _FIRST_WITH_DEFAULT_NAME
 
 
 def needs_class_for_unnamed(apis: ServerApis) -> bool:
     """Return True if objects should be sent `without_stray_vector`."""
-    return UNNAMED_FOR_NAMED.is_in(apis.release) and not (takes_default_name(apis) or apis.peer.invents_responses)
+    return UNNAMED_FOR_NAMED.is_in(apis.release) and not takes_default_name(apis)
 
 
 def without_stray_vector(body: JsonObject, definition: JsonObject | None) -> JsonObject:

@@ -16,7 +16,6 @@ from weaviate._server.catalog import misses_aliases, resolve_all
 from weaviate._server.error_texts import is_source_class_missing
 from weaviate.batch.item_encoding import AS_JSON
 from weaviate.connect.encoding import encode_json
-from weaviate.connect.peer import unless_mock_refuses
 from weaviate.exceptions import WeaviateBaseError
 
 if TYPE_CHECKING:
@@ -86,5 +85,5 @@ def _lacks_source_class(item: Item, reason: str | None) -> bool:
 def _classes_of_aliases(connection: BaseConnection, references: Sequence[Item]) -> Steps[dict[str, str]]:
     """Map each alias that these references start from to its class."""
     lookup = resolve_all(item.class_name for item in references)
-    classes = yield from connection.steps(unless_mock_refuses(lookup))
-    return {name: stored for name, stored in (classes or {}).items() if stored != name}
+    classes = yield from connection.steps(lookup)
+    return {name: stored for name, stored in classes.items() if stored != name}

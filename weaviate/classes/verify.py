@@ -54,12 +54,11 @@ class Verifier:
         schema = yield from with_aliases(schema, names)
         lines = differences(schema, self._models)
         stored = {item.get("class"): item for item in schema["classes"]}
-        may_look_up = not connection.apis.peer.expects_fixed_requests
         for name, model in zip(names, self._models, strict=True):
             if name in stored:
                 paths = required_paths(list(properties_of(model).values()))
                 lines += yield from MissingValues(stored[name], paths).describe(connection, name)
-            elif may_look_up and (line := _missing(name)) in lines and (yield from is_class_hidden(name)):
+            elif (line := _missing(name)) in lines and (yield from is_class_hidden(name)):
                 lines[lines.index(line)] = f"{line}, or the key may not read it"
         return lines
 

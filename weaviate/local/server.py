@@ -228,8 +228,6 @@ class LocalTransport:
     Thread-safe.
     """
 
-    only_forwards = True
-
     def __init__(
         self,
         path: str | os.PathLike[str] | None = None,

@@ -83,10 +83,11 @@ def read(client, name):
 
 def queue_up(threads, client, name):
     """Read a class in another thread. Return its future once the request waits for a connection, or has ended."""
-    tickets = client._connection._transport._pool().tickets
-    earlier = set(tickets)
+    in_flight = client._connection._transport._pool().in_flight
+    earlier = set(in_flight)
     call = threads.submit(read, client, name)
-    wait_until(lambda: call.done() or any(ticket.locked() for ticket in set(tickets) - earlier))
+    wait_until(lambda: call.done() or set(in_flight) - earlier)
+    time.sleep(0.05)
     return call
 
 

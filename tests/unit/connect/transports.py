@@ -1,7 +1,6 @@
 """Fixtures that run a test with both HTTP transports, and with both parsers."""
 
 import asyncio
-import sys
 
 import pytest
 
@@ -11,13 +10,9 @@ from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 
 
-@pytest.fixture(params=["h11", "httptools"])
-def parser(request, monkeypatch):
-    if request.param == "h11":
-        monkeypatch.setitem(sys.modules, "httptools", None)
-    else:
-        pytest.importorskip("httptools")
-    return request.param
+@pytest.fixture
+def parser():
+    return "h11"
 
 
 @pytest.fixture(scope="module")

@@ -70,9 +70,7 @@ class LivingObjects(Workaround):
     triggers = frozenset({"certainty", "distance", "groupBy"})
 
     def applies(self, request: ClassRequest) -> bool:
-        apis = self.server.connection.apis
-        may_look_up = apis.is_local_mode or not apis.peer.expects_fixed_requests  # a mock may not expect a lookup
-        return request.declared is not None or (may_look_up and _reads_class_anyway(request))
+        return request.declared is not None or _reads_class_anyway(request)
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         server, name = self.server, request.class_name

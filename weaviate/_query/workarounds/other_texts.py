@@ -73,8 +73,7 @@ class OtherTexts(Workaround):
         """Return the conditions that the write leaves to the server."""
         if request.is_exact:
             return compared_clauses(request.where, {"Like"})
-        is_mock = self.server.connection.apis.peer.invents_responses  # which does not expect a sample for a range
-        return compared_clauses(request.where, self.triggers - RANGES if is_mock else self.triggers)
+        return compared_clauses(request.where, self.triggers)
 
     def _check(self, request: ClassRequest, classes: dict[str, JsonObject]) -> StageFlow[None]:
         """Warn about the first object for which words and whole texts disagree."""

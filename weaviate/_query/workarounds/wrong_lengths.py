@@ -150,7 +150,7 @@ class CheckedLengths(Workaround):
 
     def applies(self, request: ClassRequest) -> bool:
         apis = self.server.connection.apis
-        is_old = bool(apis.release) and apis.release < FIRST_WITH_NOT and not apis.peer.invents_responses
+        is_old = bool(apis.release) and apis.release < FIRST_WITH_NOT
         return (is_old or apis.is_local_mode) and bool(self._suspects(request))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
