@@ -83,7 +83,7 @@ class Connection(BaseConnection):
     def get(self, path: str, params: Mapping[str, Any] | None = None, external_url: bool = False) -> Response:
         """Send a GET request. `path` is relative to /v1, or is a full URL if `external_url` is True."""
         if external_url:
-            from weaviate.connect.json_source import fetch
+            from weaviate.connect.http import fetch
 
             return fetch(f"{path}{encode_query(params)}", self.timeouts.deadline(self.clock))
         return self._call("GET", path, None, params)

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from contextlib import aclosing, closing
+import sys
+from contextlib import aclosing
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.transport import (
@@ -15,23 +17,37 @@ from weaviate.connect.transport import (
 )
 
 if TYPE_CHECKING:
+    from collections.abc import Awaitable, Callable
+
     from weaviate.connect.encoding import ServerUrl
     from weaviate.connect.transport import Deadline, Request
     from weaviate.exceptions import WeaviateConnectionError
 
 
+_AFTER_THE_LIBRARY = 0.01
+"""The seconds by which our timer follows those of the library, whose errors tell whether the request was sent."""
+
+
 class Exchange:
     """Sends a request, collects its response within the limits of size and time, and converts errors.
 
-    `library` is the module httpx2 or httpx. `is_partial` is True while the end of the request has not been handed over.
+    `library` is the module httpx2 or httpx.
     """
 
     is_partial = False
+    """True while the end of the request has not been handed to the socket."""
+    reads_raw = False
+    """True if the body bypasses the library's decoders."""
     secure_proxy: str | None = None
 
     def __init__(self, library: Any, url: ServerUrl, request: Request, deadline: Deadline, max_bytes: int) -> None:
-        self.library, self.url, self.request, self.deadline = library, url, request, deadline
+        self.library = library
+        self.url = url
+        self.request = request
+        self.deadline = deadline
         self.max_bytes = max_bytes
+        self.status = 0
+        self.headers: dict[str, str] = {}
         self._parts: list[bytes] = []
         self._received = 0
         self._progress_at = 0.0
@@ -41,37 +57,47 @@ class Exchange:
         wait = shortest(self.deadline.read, self.deadline.remaining())
         return {"connect": shortest(self.deadline.connect, wait), "read": wait, "write": wait, "pool": wait}
 
-    def run(self, transport: Any, encoded: Any) -> Response:
-        """Send `encoded`, a request of the library, through a blocking transport."""
+    def run(self, send: Callable[[Any], Any], encoded: Any) -> Response:
+        """Pass `encoded`, a request of the library, to `send`, and read the response that it returns."""
         try:
-            with closing(transport.handle_request(encoded)) as answer:
+            answer = send(encoded)
+            try:
                 self.begin_response(answer)
-                for part in answer.iter_bytes():
-                    self._add(answer, part)
-        except (self.library.RequestError, TimeoutError, UnicodeError) as error:  # the last for an illegal host name
-            raise self.error(error) from error
-        return self._finish(answer)
-
-    async def run_async(self, transport: Any, encoded: Any) -> Response:
-        """`run` for asyncio."""
-        import asyncio
-
-        limit = self.hard_limit()
-        try:
-            async with (
-                asyncio.timeout(limit and limit + 0.01),  # after the library's timeouts, which tell what was sent
-                aclosing(await transport.handle_async_request(encoded)) as answer,
-                aclosing(answer.aiter_bytes()) as parts,
-            ):
-                self.begin_response(answer)
-                async for part in parts:
-                    self._add(answer, part)
+                for part in answer.stream if self.reads_raw else answer.iter_bytes():
+                    self._add(part)
+            finally:
+                answer.close()
         except (self.library.RequestError, TimeoutError) as error:
             raise self.error(error) from error
-        return self._finish(answer)
+        return self._finish()
 
-    def begin_response(self, answer: Any) -> None:  # noqa: ARG002 - for subclasses
-        """Record that the head of the response has arrived. The wait for it is the server's time, and no transfer."""
+    async def run_async(self, send: Callable[[Any], Awaitable[Any]], encoded: Any) -> Response:
+        """`run` for asyncio, which can interrupt the library at a hard deadline."""
+        try:
+            if (limit := self._hard_limit()) is None:
+                await self._receive(await send(encoded))
+            else:
+                import asyncio
+
+                async with asyncio.timeout(limit + _AFTER_THE_LIBRARY):
+                    await self._receive(await send(encoded))
+        except (self.library.RequestError, TimeoutError) as error:
+            raise self.error(error) from error
+        return self._finish()
+
+    async def _receive(self, answer: Any) -> None:
+        try:
+            self.begin_response(answer)
+            async with aclosing(aiter(answer.stream) if self.reads_raw else answer.aiter_bytes()) as parts:
+                async for part in parts:
+                    self._add(part)
+        finally:
+            await answer.aclose()
+
+    def begin_response(self, answer: Any) -> None:
+        """Record the head of the response. The wait for it is the server's time, and no transfer."""
+        self.status = answer.status_code
+        self.headers = _decode_headers(answer.headers.raw)
         self._progress_at = self.deadline.clock()
 
     def body(self, content: bytes) -> bytes:
@@ -83,45 +109,82 @@ class Exchange:
         before, self._progress_at = self._progress_at, self.deadline.clock()
         self.deadline.extend(size, self._progress_at - before)
 
+    def is_timeout(self, error: Exception) -> bool:
+        """Return True if an error means that a wait has ended."""
+        return isinstance(error, (self.library.TimeoutException, TimeoutError))
+
+    def may_be_sent(self, error: Exception) -> bool:
+        """Return False if an error proves that the request was not sent. Only then is a write sent again."""
+        library = self.library
+        if isinstance(error, library.ConnectError):
+            return _is_lost_connection_of_aiohttp(error.__cause__)
+        return not isinstance(error, (library.ConnectTimeout, library.PoolTimeout, library.ProxyError))
+
     def error(self, error: Exception) -> WeaviateConnectionError:
         """Convert an error of the library to this package's connection error or timeout error."""
-        library = self.library
-        not_sent = (library.ConnectError, library.ConnectTimeout, library.PoolTimeout, library.ProxyError, UnicodeError)
-        if isinstance(error, library.PoolTimeout) and not str(error):
-            error = library.PoolTimeout("all connections are busy")
+        if isinstance(error, self.library.PoolTimeout) and not str(error):
+            error = self.library.PoolTimeout("all connections are busy")
         ours = request_error(
             self.request,
             str(self.url),
             self.deadline,
             error,
-            timeout=isinstance(error, (library.TimeoutException, TimeoutError)),
-            sent=not isinstance(error, not_sent),
+            timeout=self.is_timeout(error),
+            sent=self.may_be_sent(error),
             secure_proxy=self.secure_proxy,
         )
         ours.received, ours.is_partial = self._received, self.is_partial
         return ours
 
-    def hard_limit(self) -> float | None:
+    def _hard_limit(self) -> float | None:
         """Return the seconds until a hard deadline, or None for the default one, which transfers move."""
         return self.deadline.remaining() if self.deadline.extension is None else None
 
-    def _add(self, answer: Any, part: bytes) -> None:
-        if self._parts and self.hard_limit() == 0:
+    def _add(self, part: bytes) -> None:
+        if self._parts and self._hard_limit() == 0:
             raise TimeoutError
         self._parts.append(part)
         self._received += len(part)
         if self._received > self.max_bytes:
-            raise too_large_error(self.request, self._response(answer, b"".join(self._parts)), self.max_bytes)
+            raise too_large_error(self.request, self._response(), self.max_bytes)
         if self._received > LARGE_BODY:
             keep_freed_memory()
         self.saw_progress(len(part))
 
-    def _finish(self, answer: Any) -> Response:
-        response = self._response(answer, self.body(b"".join(self._parts)))
+    def _response(self) -> Response:
+        content = b"".join(self._parts)
+        self._parts.clear()
+        return Response(self.status, self.headers, self.body(content))
+
+    def _finish(self) -> Response:
+        response = self._response()
         if len(response.content) > self.max_bytes:
             raise too_large_error(self.request, response, self.max_bytes)
         return response
 
-    def _response(self, answer: Any, content: bytes) -> Response:
-        self._parts.clear()
-        return Response(answer.status_code, dict(answer.headers.items()), content)
+
+@lru_cache(maxsize=64)
+def parse_url(library: Any, url: str) -> Any:
+    """Return a `URL` of the library. Parsing would take a tenth of a small query's time."""
+    return library.URL(url)
+
+
+def _decode_headers(pairs: list[tuple[bytes, bytes]]) -> dict[str, str]:
+    """Return headers with lower-case names. The values of a repeated header are joined."""
+    headers: dict[str, str] = {}
+    for raw_name, raw_value in pairs:
+        name, value = raw_name.decode("latin-1").lower(), raw_value.decode("latin-1")
+        if name not in headers:
+            headers[name] = value
+        elif value != headers[name]:  # a proxy may repeat a header that has only one value, such as Content-Type
+            separator = "\n" if name == "set-cookie" else ", "  # cookies can contain commas
+            headers[name] += separator + value
+    return headers
+
+
+def _is_lost_connection_of_aiohttp(cause: BaseException | None) -> bool:
+    """Return True if a connection broke during a request. httpx-aiohttp reports that as `ConnectError` too."""
+    aiohttp = sys.modules.get("aiohttp")
+    if aiohttp is None or not isinstance(cause, aiohttp.ClientConnectionError):
+        return False
+    return not isinstance(cause, aiohttp.ClientConnectorError)

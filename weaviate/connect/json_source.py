@@ -6,20 +6,15 @@ import json
 import time
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
-from urllib.parse import quote, urljoin, urlsplit, urlunsplit
+from urllib.parse import urlsplit
 
 from weaviate._core.arguments import path_text, type_name
-from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.tracebacks import HiddenSecrets
-from weaviate.connect.transport import Deadline, Request, Response
+from weaviate.connect.transport import Deadline
 from weaviate.types import is_mapping, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
-
-_MAX_BYTES = 2**26
-_MAX_REDIRECTS = 5
-_REDIRECTS = frozenset({301, 302, 303, 307, 308})
 
 
 def json_object(value: Any, argument: str, *, clock: Callable[[], float] = time.monotonic) -> Mapping[str, Any]:
@@ -34,6 +29,8 @@ def json_object(value: Any, argument: str, *, clock: Callable[[], float] = time.
     if not isinstance(value, str):
         raise TypeError(f"{argument} must be a dict, the path of a JSON file or a URL, {type_name(value)} was given")
     if value.lower().startswith(("http://", "https://")):
+        from weaviate.connect.http import fetch
+
         source = _without_secrets(value)
         with HiddenSecrets():
             response = fetch(value, Deadline(10, 60, clock() + 60, clock, extension=0))
@@ -58,32 +55,6 @@ async def json_object_async(value: Any, argument: str) -> Mapping[str, Any]:
     import asyncio
 
     return await asyncio.to_thread(json_object, value, argument)
-
-
-def fetch(url: str, deadline: Deadline) -> Response:
-    """Send a GET request to any URL, through the proxy of the environment, and follow redirects.
-
-    This does not use `http.open_url`, because `httpx2.Client` has no total deadline, so a slow server could block
-    forever.
-    """
-    from weaviate.connect.http import HttpTransport
-    from weaviate.connect.network import Network
-
-    network = Network(trust_env=True)
-    redirects = 0
-    while True:
-        parts = urlsplit(url)
-        server = ServerUrl.parse(f"{parts.scheme}://{parts.netloc}")
-        login = () if server.authorization is None else (("authorization", server.authorization),)
-        target = quote(urlunsplit(("", "", parts.path or "/", parts.query, "")), safe="/?%:@!$&'()*+,;=~-._[]")
-        request = Request("GET", target, (("accept", "application/json"), *login), template=parts.path)
-        transport = HttpTransport(server, network, max_response_bytes=_MAX_BYTES, keep_alive=0)
-        response = transport.send(request, deadline)
-        location = response.headers.get("location")
-        if response.status_code not in _REDIRECTS or not location or redirects == _MAX_REDIRECTS:
-            return response
-        url = urljoin(url, location)
-        redirects += 1
 
 
 def _read_file(path: str, argument: str) -> bytes:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import type_name
-from weaviate.connect.exchange import Exchange
+from weaviate.connect.exchange import Exchange, parse_url
 from weaviate.connect.network import default_headers
 
 if TYPE_CHECKING:
@@ -60,7 +60,7 @@ class _UserTransport:
         exchange = Exchange(library, self._url, request, deadline, self._max_response_bytes)
         return exchange, library.Request(
             request.method,
-            f"{self._url}{request.target}",
+            parse_url(library, f"{self._url}{request.target}"),
             headers=default_headers() | dict(request.headers),  # the last value of a name counts
             content=request.content,
             extensions={"timeout": exchange.timeouts()},
@@ -81,7 +81,7 @@ class UserTransport(_UserTransport):
     def send(self, request: Request, deadline: Deadline) -> Response:
         """Send a request and return its response, whatever the status."""
         exchange, encoded = self._begin(request, deadline)
-        return exchange.run(self._transport, encoded)
+        return exchange.run(self._transport.handle_request, encoded)
 
     def close(self) -> None:
         """Close the transport."""
@@ -94,7 +94,7 @@ class AsyncUserTransport(_UserTransport):
     async def send(self, request: Request, deadline: Deadline) -> Response:
         """Send a request and return its response, whatever the status."""
         exchange, encoded = self._begin(request, deadline)
-        return await exchange.run_async(self._transport, encoded)
+        return await exchange.run_async(self._transport.handle_async_request, encoded)
 
     async def close(self) -> None:
         """Close the transport."""

@@ -1,7 +1,10 @@
-"""Transports for retries, traces and event hooks give what the default transport gives."""
+"""Transports for retries, traces, event hooks and aiohttp give what the default transport gives."""
+
+import asyncio
 
 import httpx2
 import pytest
+from httpx_aiohttp.httpx2 import AiohttpTransport
 from opentelemetry.instrumentation.httpx import SyncOpenTelemetryTransportHttpx2
 
 import weaviate
@@ -75,6 +78,21 @@ def test_jobs_by_a_filter_reach_their_objects(service, event):
     found = service.data_object.iterate(event, where=event.team == "Q&A")
 
     assert [(each.team, each.at) for each in found] == [("Q&A", MILLISECONDS + 2)]
+
+
+def test_concurrent_queries_through_aiohttp_get_their_own_rows(weaviate_server, event):
+    async def import_and_query():
+        async with weaviate.AsyncClient(weaviate_server.url, transport=AiohttpTransport()) as client:
+            await client.schema.create_class(EVENT)
+            await client.batch.import_objects(ROWS, EVENT["class"])
+            queries = [client.query.get(event).with_where(event.at == row["at"]).do() for row in ROWS * 20]
+            found = await asyncio.gather(*queries)
+            await client.schema.delete_class(EVENT["class"])
+            return found
+
+    found = asyncio.run(import_and_query())
+
+    assert [(each.at, each.team) for [each] in found] == [(row["at"], row["team"]) for row in ROWS * 20]
 
 
 def test_a_transport_works_after_openai_has_renamed_its_base_class(weaviate_server, monkeypatch):

@@ -87,19 +87,19 @@ def queue_up(threads, client, name):
     earlier = set(in_flight)
     call = threads.submit(read, client, name)
     wait_until(lambda: call.done() or set(in_flight) - earlier)
-    time.sleep(0.05)
+    time.sleep(0.05)  # httpx2 does not show when the request has joined its queue
     return call
 
 
-def read_with_signal(client, place, handler):
+def read_with_signal(client, place, handler, is_in_pool=lambda file: file in {http.__file__, threading.__file__}):
     """Run `handler` at one of the places where Python handles signals in the pool. Return False if there are fewer."""
     places = itertools.count()
 
     def profile(frame, event, _):
-        is_in_pool = frame.f_code.co_filename in {http.__file__, threading.__file__}
         # A finalizer of an earlier client, or the end of a generator, can't pass an exception on.
         can_raise = frame.f_code.co_name not in {"__del__", "close", "<genexpr>"}
-        if is_in_pool and can_raise and event in {"call", "c_return"} and next(places) == place:
+        is_place = can_raise and event in {"call", "c_return"} and is_in_pool(frame.f_code.co_filename)
+        if is_place and next(places) == place:
             handler()
 
     sys.setprofile(profile)
@@ -157,21 +157,61 @@ def test_the_next_thread_gets_its_turn_wherever_ctrl_c_arrives(server, threads):
     assert len(calls) > 10
 
 
-def test_a_thread_that_waits_already_gets_its_turn_after_ctrl_c_at_the_end_of_a_request(server, threads, monkeypatch):
-    def interrupted(_):
-        monkeypatch.undo()
+@pytest.mark.stress
+@pytest.mark.filterwarnings("ignore::ResourceWarning", "ignore::pytest.PytestUnraisableExceptionWarning")
+def test_later_calls_get_their_own_answers_wherever_ctrl_c_arrives_in_httpx2(server, threads):
+    def press_ctrl_c():
         raise KeyboardInterrupt
 
     with server.client(pool_size=1) as client:
-        first = threads.submit(read, client, "Slow")
+        read(client, "First")
+        for place in itertools.count():
+            if not read_with_signal(client, place, press_ctrl_c, lambda file: "httpcore2" in file or "httpx2" in file):
+                break
+            assert threads.submit(read, client, "Next").result(PATIENCE) == "Next"
+    gc.collect()
+
+    assert place > 100
+
+
+def test_closing_a_client_spares_its_running_call(server, threads):
+    with server.client(pool_size=1) as client:
+        running = threads.submit(read, client, "Slow")
         wait_until(lambda: server.addresses)
-        second = queue_up(threads, client, "Next")
-        monkeypatch.setattr(http._Pool, "wake", interrupted)
 
+    server.may_answer.set()
+
+    assert running.result() == "Slow"
+    wait_until(lambda: not server.connections)
+
+
+def test_closing_an_asyncio_client_spares_its_running_call(server):
+    async def close_early():
+        async with server.client(pool_size=1, kind=weaviate.AsyncClient) as client:
+            running = asyncio.create_task(client.rest.schema.objects_get("Slow"))
+            await asyncio.to_thread(wait_until, lambda: server.addresses)
         server.may_answer.set()
+        assert (await running).class_ == "Slow"
+        await asyncio.to_thread(wait_until, lambda: not server.connections)
 
-        assert isinstance(first.exception(), KeyboardInterrupt)
-        assert second.result() == "Next"
+    asyncio.run(close_early())
+
+
+@pytest.mark.filterwarnings("ignore::ResourceWarning")  # anyio drops a socket that was just connected
+def test_a_call_that_is_canceled_at_any_turn_leaves_no_answer_and_no_connection_behind(server):
+    async def cancel_at_each_turn():
+        async with server.client(pool_size=1, kind=weaviate.AsyncClient) as client:
+            for turns in range(30):
+                call = asyncio.create_task(client.rest.schema.objects_get("Canceled"))
+                for _ in range(turns):
+                    await asyncio.sleep(0)
+                while call.cancel():  # a timeout and a shutdown can both cancel
+                    await asyncio.sleep(0)
+                assert (await client.rest.schema.objects_get("Next")).class_ == "Next"
+            gc.collect()
+            await asyncio.to_thread(wait_until, lambda: len(server.connections) == 1)
+
+    asyncio.run(cancel_at_each_turn())
 
 
 def test_a_signal_handler_can_use_the_client_at_any_moment(server):

@@ -1,11 +1,11 @@
 """The HTTP transports over real sockets on 127.0.0.1: deadlines, limits, broken answers, threads, forks and copies."""
 
-import _thread
 import asyncio
 import gc
 import gzip
 import os
 import pickle
+import selectors
 import signal
 import socket
 import sys
@@ -15,11 +15,14 @@ import time
 import warnings
 import zlib
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from pathlib import Path
 
+import httpx2
 import pytest
 
-from tests.support.loopback import Loopback, drip, raw, reset, respond, silence
+from tests.support.loopback import Loopback, drip, raw, reset, respond, server_context, silence
+from tests.support.relay import AUTHORITY
 from tests.support.stand_ins import sends_signals
 from tests.support.tools import run_python
 from tests.support.web_servers import free_port
@@ -27,6 +30,7 @@ from tests.unit.connect.transports import blocking
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl
+from weaviate.connect.network import Network
 from weaviate.exceptions import ResponseCannotBeDecodedException, WeaviateConnectionError, WeaviateTimeoutError
 from weaviate.version import __version__
 
@@ -36,7 +40,7 @@ DEFAULTS = [("user-agent", f"weaviate-typed/{__version__}"), ("accept", "*/*")]
 SOON = Deadline(20, 20)
 
 
-pytestmark = pytest.mark.usefixtures("parser", "runner")
+pytestmark = pytest.mark.usefixtures("runner")
 
 
 def test_a_request_and_its_response(serve):
@@ -201,10 +205,11 @@ def test_a_response_as_large_as_the_limit_is_read(serve):
         raw(b"HTTP/1.1 200 X\r\nx: " + b"y" * 200_000 + b"\r\n\r\n"),
         raw(b"HTTP/1.1 200 X\r\ncontent-length: 1\r\ncontent-length: 2\r\n\r\n12"),
         respond(gzip.compress(bytes(1000))[:-9], headers=["content-encoding: gzip"]),
+        raw(b"HTTP/1.1 200 X\r\ncontent-encoding: gzip\r\n\r\n" + gzip.compress(bytes(range(256)) * 999)[:500]),
         respond(b"no gzip", headers=["content-encoding: gzip"]),
     ],
     ids=["reset", "closed", "cut", "cut chunk", "bad chunk", "cut head", "html", "huge head", "two lengths"]
-    + ["cut gzip", "no gzip"],
+    + ["cut gzip", "cut gzip without a length", "no gzip"],
 )
 def test_an_incomplete_or_malformed_response_is_a_connection_error(serve, behaviour):
     transport, _ = serve(behaviour, respond(b"[1]"))
@@ -280,7 +285,37 @@ def test_a_body_after_the_response_to_head_is_not_taken_for_the_next_response(se
     transport, _ = serve(respond(USUAL), respond(b"[2]"))
 
     assert transport.send(Request("HEAD", "/v1/x"), SOON).content == b""
-    assert transport.send(POST, SOON).json() == [2]
+    assert transport.send(GET, SOON).json() == [2]
+
+
+def test_a_write_that_meets_a_surplus_response_raises_and_is_not_sent_again(serve):
+    transport, server = serve(raw(USUAL + USUAL, keep=True), respond(b"[2]"))
+    transport.send(GET, SOON)
+
+    with pytest.raises(WeaviateConnectionError, match="a response without a request") as caught:
+        transport.send(POST, SOON)
+
+    assert caught.value.sent
+    assert server.connections == 1
+
+
+@pytest.mark.skipif(not hasattr(socket, "TCP_CORK"), reason="only Linux can send two records in one packet")
+def test_a_surplus_response_in_a_tls_record_of_its_own_is_not_taken_for_the_next_one(kind):
+    def answer_twice(exchange):
+        exchange.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_CORK, 1)
+        respond(b"[1]")(exchange)
+        respond(b'["of another user"]')(exchange)
+        exchange.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_CORK, 0)
+        return True
+
+    with (
+        Loopback(answer_twice, respond(b"[2]"), tls=server_context()) as server,
+        closing(kind(ServerUrl.parse(server.url), Network(verify=AUTHORITY))) as transport,
+    ):
+        answers = [transport.send(POST, SOON).json() for _ in range(3)]
+
+    assert answers == [[1], [2], [2]]
+    assert server.connections == 2
 
 
 def test_trailers_without_an_end_are_refused(serve):
@@ -307,15 +342,6 @@ def test_no_value_changes_the_structure_of_a_request(serve, broken):
         transport.send(broken, SOON)
 
     assert server.exchanges == []
-
-
-def test_httptools_takes_the_place_of_h11_if_it_is_installed(serve, parser, caplog):
-    caplog.set_level("DEBUG", "httpcore2.http11")
-    transport, _ = serve()
-
-    transport.send(GET, SOON)
-
-    assert ("receive_response_headers" in caplog.text) == (parser == "h11")
 
 
 @pytest.mark.parametrize(
@@ -386,12 +412,16 @@ DRIPPED = b"HTTP/1.1 200 X\r\ncontent-length: 1000\r\n\r\n" + b"x" * 1000
 
 
 @pytest.mark.parametrize("data", [DRIPPED, b"HTTP/1.1 200 X\r\nx: " + b"y" * 1000], ids=["body", "head"])
-def test_a_dripping_server_is_left_at_the_deadline(serve, data):
-    transport, _ = serve(drip(data, pause=0.04))  # 40 s for all of it, and each pause is shorter than the deadline
+@pytest.mark.parametrize("earlier", [[], [respond()]], ids=["new connection", "used connection"])
+@pytest.mark.parametrize("extension", [None, 0], ids=["total timeout", "default"])
+def test_a_dripping_server_is_left_at_the_deadline(serve, data, earlier, extension):
+    transport, _ = serve(*earlier, drip(data, pause=0.04))  # 40 s in all, and each pause is shorter than the deadline
+    for _ in earlier:
+        transport.send(GET, SOON)
     started = time.monotonic()
 
     with pytest.raises(WeaviateTimeoutError, match="timed out"):
-        transport.send(GET, Deadline(60, 60, time.monotonic() + 0.05))
+        transport.send(GET, Deadline(60, 60, time.monotonic() + 0.05, extension=extension))
 
     assert time.monotonic() - started < 20
 
@@ -417,9 +447,10 @@ def test_after_the_deadline_nothing_is_sent(serve):
     assert server.exchanges == []
 
 
-def test_a_413_that_comes_while_the_body_is_being_sent_is_read(serve):
+@pytest.mark.parametrize("status", [401, 413])
+def test_a_refusal_that_comes_while_the_body_is_being_sent_is_read(serve, status):
     def refuse(exchange):
-        exchange.socket.sendall(b"HTTP/1.1 413 X\r\ncontent-length: 9\r\nconnection: close\r\n\r\ntoo large")
+        exchange.socket.sendall(b"HTTP/1.1 %d X\r\ncontent-length: 2\r\nconnection: close\r\n\r\nno" % status)
         exchange.socket.shutdown(socket.SHUT_WR)
         if sys.platform == "win32":  # there, a reset can overtake the response. Servers in Go wait as long
             time.sleep(0.5)
@@ -429,7 +460,37 @@ def test_a_413_that_comes_while_the_body_is_being_sent_is_read(serve):
 
     response = transport.send(Request("POST", "/v1/batch/objects", content=bytes(32 * 2**20)), SOON)
 
-    assert (response.status_code, response.text) == (413, "too large")
+    assert (response.status_code, response.text) == (status, "no")
+
+
+@pytest.mark.stress
+@pytest.mark.skipif(sys.platform == "win32", reason="a socket of Windows can take a request of any size at once")
+def test_a_cut_upload_never_lands_although_the_server_would_take_it_now(serve):
+    document = b'"%b"' % bytes(2**23 - 2)
+    arrived = bytearray()
+
+    def read_all(exchange):
+        arrived.extend(exchange.body)
+        while data := exchange.socket.recv(2**20):
+            arrived.extend(data)
+        return False
+
+    transport, server = serve(reset, read_all, early=True)
+
+    with pytest.raises(WeaviateConnectionError) as caught:
+        transport.send(Request("POST", "/v1/objects", content=document + b"\n"), SOON)
+    server.stop()
+
+    assert caught.value.is_partial
+    assert len(arrived) < len(document)
+
+
+def test_a_path_is_sent_as_it_is(serve):
+    transport, server = serve()
+
+    transport.send(Request("DELETE", "/v1/schema/A/tenants/.."), SOON)
+
+    assert server.exchanges[0].line == "DELETE /v1/schema/A/tenants/.. HTTP/1.1"
 
 
 @blocking
@@ -446,9 +507,7 @@ def test_waiting_for_a_connection_of_the_pool_ends_at_the_deadline(serve):
         first = pool.submit(transport.send, GET, Deadline(10, 10))
         assert arrived.wait(10)
 
-        with pytest.raises(
-            WeaviateTimeoutError, match="GET /schema .* timed out: all 1 connections are busy"
-        ) as caught:
+        with pytest.raises(WeaviateTimeoutError, match="GET /schema .* timed out: all connections are busy") as caught:
             transport.send(GET, Deadline(10, 10, time.monotonic() + 0.03))
 
         assert not caught.value.sent
@@ -478,43 +537,19 @@ def test_threads_get_their_own_responses(serve):
 @blocking
 def test_threads_that_send_the_first_requests_at_once_share_one_pool(serve, monkeypatch):
     together = threading.Barrier(2, timeout=60)
-    semaphore = threading.Semaphore
+    transport_of_httpx2 = httpx2.HTTPTransport
 
-    def wait_for_the_other(exchange):
+    def when_both_make_a_pool(**options):
         together.wait()
-        return respond()(exchange)
+        return transport_of_httpx2(**options)
 
-    def when_both_make_a_pool(size):
-        together.wait()
-        return semaphore(size)
+    monkeypatch.setattr(httpx2, "HTTPTransport", when_both_make_a_pool)
+    transport, server = serve(max_connections=1, keep_alive=600)
 
-    transport, _ = serve(wait_for_the_other, keep_alive=600)
-    with ThreadPoolExecutor(2) as pool, monkeypatch.context() as patch:
-        patch.setattr(threading, "Semaphore", when_both_make_a_pool)
+    with ThreadPoolExecutor(2) as pool:
         list(pool.map(transport.send, [GET, GET], [SOON, SOON]))
 
-    assert transport.has_two_idle()
-
-
-@blocking
-def test_uploads_stay_on_their_connection_between_other_requests(serve):
-    together = threading.Barrier(2)
-
-    def wait_for_the_other(exchange):
-        together.wait(60)
-        return respond()(exchange)
-
-    transport, server = serve(wait_for_the_other, wait_for_the_other, respond(), keep_alive=600)
-    upload = Request("POST", "/v1/batch/objects", content=bytes(100_000))
-    with ThreadPoolExecutor(2) as pool:
-        list(pool.map(transport.send, [upload, GET], [SOON, SOON]))
-
-    for request in (GET, upload, GET, upload):
-        transport.send(request, SOON)
-
-    uploads = {exchange.connection for exchange in server.exchanges if exchange.body}
-    reads = {exchange.connection for exchange in server.exchanges if not exchange.body}
-    assert sorted([*uploads, *reads]) == [1, 2]
+    assert server.connections == 1
 
 
 def test_tasks_get_their_own_responses_and_a_cancelled_one_breaks_no_other():
@@ -584,6 +619,29 @@ def test_a_forked_child_has_its_own_connections(serve):
     assert [exchange.connection for exchange in server.exchanges] == [1, 2, 1]
 
 
+@pytest.mark.skipif(sys.platform != "linux", reason="elsewhere, an event loop does not survive a fork")
+def test_a_forked_child_that_keeps_the_event_loop_has_its_own_connections():
+    loop = asyncio.SelectorEventLoop(selectors.PollSelector())
+
+    with Loopback() as server, closing(loop):
+        transport = AsyncHttpTransport(ServerUrl.parse(server.url))
+        loop.run_until_complete(transport.send(GET, SOON))
+        with warnings.catch_warnings(action="ignore", category=DeprecationWarning):  # of forking while threads run
+            child = os.fork()
+        if child == 0:
+            try:
+                loop.run_until_complete(transport.send(POST, SOON))
+                loop.run_until_complete(transport.close())
+                loop.run_until_complete(loop.shutdown_asyncgens())
+            finally:
+                os._exit(0)
+        os.waitpid(child, 0)
+        loop.run_until_complete(transport.send(POST, SOON))
+        loop.run_until_complete(transport.close())
+
+    assert [exchange.connection for exchange in server.exchanges] == [1, 2, 1]
+
+
 @blocking
 @sends_signals
 def test_an_interrupted_exchange_leaves_the_pool_clean(serve):
@@ -601,22 +659,6 @@ def test_an_interrupted_exchange_leaves_the_pool_clean(serve):
     finally:
         signal.signal(signal.SIGINT, before)
     assert transport.send(GET, SOON).json() == [1]
-
-
-@blocking
-def test_ctrl_c_is_seen_although_it_does_not_end_the_wait_of_the_system(serve):
-    def interrupt(exchange):
-        _thread.interrupt_main()
-        exchange.socket.settimeout(30)
-        silence(exchange)
-        hung_up.set()
-
-    hung_up = threading.Event()
-    transport, _ = serve(interrupt)
-
-    with pytest.raises(KeyboardInterrupt):
-        transport.send(GET, Deadline())
-    assert hung_up.wait(30)
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="only /proc of Linux shows the open files of this process")
@@ -676,12 +718,13 @@ def test_no_log_or_error_shows_a_secret(kind, caplog):
 def test_a_program_with_an_open_connection_ends_quietly_whatever_python_clears_first():
     program = """
         import atexit, sys
-        from weaviate.connect import Deadline, Request, http, pool
+        from weaviate.connect import Deadline, Request, http
         from weaviate.connect.encoding import ServerUrl
 
         transport = http.HttpTransport(ServerUrl.parse(sys.argv[1]))
         transport.send(Request("GET", "/"), Deadline())
-        atexit.register(vars(pool).update, math=None, time=None)  # as it happens in a program packed by PyInstaller
+        # as it happens in a program packed by PyInstaller
+        atexit.register(vars(sys.modules["httpcore2._sync.connection"]).update, Trace=None)
     """
     with Loopback(respond()) as server:
         done = run_python("-c", textwrap.dedent(program), server.url, check=True)

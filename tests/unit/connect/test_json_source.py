@@ -1,12 +1,14 @@
 """JSON in a file or at a URL: read as v3 did, without anything that belongs to the connection to the server."""
 
+import gzip
 import json
 import re
+import time
 
 import pytest
 
 import weaviate
-from tests.support.loopback import Loopback, respond, silence
+from tests.support.loopback import Loopback, drip, respond, silence
 from tests.support.stand_ins import client_of
 from weaviate.connect.json_source import json_object
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
@@ -88,7 +90,7 @@ def test_nothing_of_the_client_goes_along():
 
     (exchange,) = server.exchanges
     assert "secret-key" not in exchange.head.decode()
-    assert {name for name, _ in exchange.headers} == {"accept", "host", "user-agent"}
+    assert {name for name, _ in exchange.headers} == {"accept", "accept-encoding", "connection", "host", "user-agent"}
     assert weaviate_server.bodies == [ARTICLE]
 
 
@@ -112,10 +114,10 @@ def test_redirects_are_followed_and_another_host_gets_no_password(status):
 
 
 def test_redirects_come_to_an_end():
-    with Loopback(redirect("/again.json")) as server, pytest.raises(ValueError, match="status 302"):
+    with Loopback(redirect("/again.json")) as server, pytest.raises(WeaviateConnectionError, match="redirects"):
         json_object(f"{server.url}/x.json", "schema")
 
-    assert len(server.exchanges) == 6
+    assert len(server.exchanges) == 21
 
 
 @pytest.mark.parametrize("status", [201, 204, 401, 404, 500])
@@ -136,12 +138,33 @@ def test_what_is_no_object(content, message):
     assert "secret" not in str(caught.value)
 
 
-@pytest.mark.usefixtures("parser")
 def test_it_takes_a_minute_at_most():
     times = iter([0.0])
 
     with Loopback(silence) as server, pytest.raises(WeaviateTimeoutError, match="timed out"):
         json_object(f"{server.url}/x.json", "schema", clock=lambda: next(times, 60.0))
+
+
+@pytest.mark.parametrize("start", [b"x: ", b"content-length: 1000\r\n\r\n"], ids=["head", "body"])
+def test_a_server_that_drips_behind_a_redirect_gets_no_more_time(start):
+    dripping = drip(b"HTTP/1.1 200 X\r\n" + start + b"y" * 1000, pause=0.04)
+
+    with Loopback(dripping) as other, Loopback(redirect(other.url)) as server, pytest.raises(WeaviateTimeoutError):
+        json_object(f"{server.url}/x.json", "schema", clock=lambda: time.monotonic() * 200)
+
+
+def test_a_compressed_document():
+    with Loopback(respond(gzip.compress(DOCUMENT), headers=["content-encoding: gzip"])) as server:
+        assert json_object(f"{server.url}/x.json", "schema") == ARTICLE
+
+
+def test_the_log_has_neither_the_password_nor_the_token_of_a_url(caplog):
+    caplog.set_level("INFO")
+
+    with Loopback(redirect("/b.json?token=secret"), respond(DOCUMENT)) as server:
+        json_object(f"{server.url.replace('://', '://user:secret@')}/a.json?token=secret", "schema")
+
+    assert "secret" not in caplog.text
 
 
 def test_a_server_that_is_not_there():

@@ -76,7 +76,7 @@ def send_in_task(url, network, request, deadline):
 
 
 @pytest.fixture(params=[send_in_thread, send_in_task], ids=["blocking", "asyncio"])
-def send(request, parser):
+def send(request):
     return request.param
 
 

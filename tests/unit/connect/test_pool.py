@@ -1,12 +1,9 @@
-"""Idle connections: which requests take an old one, what a dead one costs, and how many there are."""
+"""Idle connections: how long they are reused, what a dead one costs, and how many there are."""
 
 import asyncio
-import ctypes
 import pickle
 import random
 import select
-import socket
-import struct
 import sys
 import threading
 import time
@@ -18,10 +15,10 @@ import pytest
 
 import weaviate
 from tests.support.loopback import Loopback, raw, reset, respond, silence
-from tests.unit.connect.transports import blocking
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl
+from weaviate.connect.transport import Timeouts
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
 pytestmark = pytest.mark.usefixtures("runner")
@@ -58,26 +55,35 @@ def connections(server):
     return [exchange.connection for exchange in server.exchanges]
 
 
-@reads
-def test_a_read_takes_a_connection_that_was_idle_for_up_to_two_minutes(serve, pause, read):
-    transport, server = serve()
-
-    for seconds in (0, 12, 110, 121):
-        pause(seconds)
-        transport.send(read, SOON)
-
-    assert connections(server) == [1, 1, 1, 2]
-
-
-@others
-def test_writes_and_paid_queries_take_no_old_connection(serve, pause, other):
+@pytest.mark.parametrize("request_", [*READS.values(), *OTHERS.values()], ids=[*READS, *OTHERS])
+def test_no_request_takes_a_connection_that_weaviate_is_about_to_close(serve, pause, request_):
     transport, server = serve()
 
     for seconds in (0, 1, 9):
         pause(seconds)
-        transport.send(other, SOON)
+        transport.send(request_, SOON)
 
     assert connections(server) == [1, 1, 2]
+
+
+def test_the_connections_of_a_past_burst_are_closed(pause):
+    together = threading.Barrier(3, timeout=60)
+
+    def wait_for_the_others(exchange):
+        together.wait()
+        return respond()(exchange)
+
+    async def search_after_a_burst():
+        transport = AsyncHttpTransport(ServerUrl.parse(server.url))
+        await asyncio.gather(*(transport.send(SEARCH, SOON) for _ in range(3)))
+        for _ in range(4):
+            pause(5)
+            await transport.send(SEARCH, SOON)
+        while sum(exchange.socket.fileno() != -1 for exchange in server.exchanges[:3]) > 1:
+            await asyncio.sleep(0.001)
+
+    with Loopback(*[wait_for_the_others] * 3, respond()) as server:
+        asyncio.run(asyncio.wait_for(search_after_a_burst(), 80))
 
 
 @ends
@@ -106,7 +112,9 @@ def test_writes_and_paid_queries_are_not_sent_again(serve, other, end):
 
 
 @pytest.mark.parametrize(
-    ("behaviour", "used"), [(reset, [1, 1, 2]), (raw(b"HTTP/1.1 2"), [1, 1])], ids=["new one too", "cut response"]
+    ("behaviour", "used"),
+    [(reset, [1, 1, 2]), (raw(b"HTTP/1.1 200 X\r\ncontent-length: 2\r\n\r\n1"), [1, 1])],
+    ids=["new one too", "cut response"],
 )
 def test_other_failures_of_a_read_are_left_to_the_retries(serve, behaviour, used):
     transport, server = serve(respond(), behaviour)
@@ -118,10 +126,19 @@ def test_other_failures_of_a_read_are_left_to_the_retries(serve, behaviour, used
     assert connections(server) == used
 
 
-def test_a_slow_query_on_an_old_connection_is_not_sent_again(serve, pause):
+@pytest.mark.parametrize("total", [None, 60])
+def test_a_read_that_fails_on_a_new_connection_is_left_to_the_retries(serve, total):
+    transport, server = serve(reset)
+
+    with pytest.raises(WeaviateConnectionError):
+        transport.send(SEARCH, Timeouts(20, 20, total).deadline(time.monotonic))
+
+    assert server.connections == 1
+
+
+def test_a_slow_query_on_a_used_connection_is_not_sent_again(serve):
     transport, server = serve(respond(), silence)
     transport.send(SEARCH, SOON)
-    pause(60)
 
     with pytest.raises(WeaviateTimeoutError):
         transport.send(SEARCH, Deadline(5, 0.05))
@@ -139,12 +156,14 @@ def test_a_query_that_the_server_gives_up_on_after_a_while_is_not_sent_again(ser
     assert server.connections == 1
 
 
-def test_each_request_on_a_connection_has_its_own_read_timeout(pause, parser):
+def test_each_request_on_a_connection_has_its_own_read_timeout(pause):
     async def ask():
         transport = AsyncHttpTransport(ServerUrl.parse(server.url))
         await transport.send(SEARCH, Deadline(20, 100))
         slow = asyncio.create_task(transport.send(SEARCH, Deadline(20, 1000)))
-        await asyncio.sleep(0)
+        while len(server.exchanges) < 2:
+            await asyncio.sleep(0.001)
+        await asyncio.sleep(0.01)
         pause(200)
         for _ in range(5):
             await asyncio.sleep(0)
@@ -156,50 +175,8 @@ def test_each_request_on_a_connection_has_its_own_read_timeout(pause, parser):
         asyncio.run(ask())
 
 
-@blocking
-def test_connections_as_old_as_a_dead_one_are_not_tried(serve, pause):
-    def open_another(exchange):
-        transport.send(SEARCH, SOON)
-        return respond()(exchange)
-
-    transport, server = serve(open_another, respond(), reset, respond(close=True))
-    transport.send(SEARCH, SOON)
-    pause(60)
-
-    transport.send(SEARCH, SOON)
-    transport.send(SEARCH, SOON)
-
-    assert connections(server) == [1, 2, 1, 3, 4]
-
-
-def drop_packets(connection):
-    """Let a socket of the test's server lose all that arrives, as a NAT gateway does that forgot the connection."""
-    so_attach_filter, return_nothing = 26, ctypes.create_string_buffer(struct.pack("HBBI", 6, 0, 0, 0))
-    try:
-        connection.setsockopt(
-            socket.SOL_SOCKET, so_attach_filter, struct.pack("HP", 1, ctypes.addressof(return_nothing))
-        )
-    except OSError:
-        pytest.skip("this system has no socket filters")
-
-
-@pytest.mark.stress
-@pytest.mark.skipif(sys.platform != "linux", reason="only Linux has socket filters")
-def test_a_connection_that_was_dropped_in_silence_is_left_before_the_read_timeout(serve, pause):
-    transport, server = serve(respond(b"[1]"))
-    transport.send(SEARCH, SOON)
-    drop_packets(server.exchanges[0].socket)
-    pause(60)
-
-    assert transport.send(SEARCH, SOON).json() == [1]
-    if connections(server) == [1, 1]:
-        pytest.skip("this system ignores socket filters")
-    assert connections(server) == [1, 2]
-
-
 @pytest.mark.stress
 def test_no_read_fails_and_no_write_is_applied_twice_while_idle_connections_are_closed(serve):
-    """10,000 requests in all: 2,500 for each transport and parser."""
     chance, choice = random.Random(1), random.Random(2)
 
     def answer_and_maybe_close(exchange):

@@ -129,13 +129,12 @@ def slow_down_name_lookups(patch, seconds):
     patch.setattr(socket, "getaddrinfo", resolve_slowly)
 
 
-@both_clients
 @pytest.mark.stress
-def test_a_name_lookup_may_take_longer_than_the_connect_timeout(connect, monkeypatch):
+def test_a_blocking_name_lookup_may_take_longer_than_the_connect_timeout(monkeypatch):
     with Loopback(like_weaviate) as server, monkeypatch.context() as patch:
         slow_down_name_lookups(patch, 5)
 
-        connect(f"http://localhost:{server.port}", KEY)
+        blocking_client(f"http://localhost:{server.port}", KEY)
 
     assert paths(server) == ["ready", "meta"]
 
@@ -243,10 +242,16 @@ class LateReader:
         self._sizes.put(size)
         return respond()(exchange)
 
-    def read(self):
-        """Return the number of bytes that arrive."""
+    def start_reading(self):
         self._may_read.set()
+
+    def size(self):
+        """Return the number of bytes that have arrived when the upload or its connection ends."""
         return self._sizes.get(timeout=60)
+
+    def read(self):
+        self.start_reading()
+        return self.size()
 
 
 GET = Request("GET", "/v1/x")
@@ -292,9 +297,10 @@ def test_the_rest_of_an_upload_that_timed_out_never_arrives(kind, tls, meanwhile
         with meanwhile():
             with pytest.raises(WeaviateTimeoutError) as raised:
                 transport.send(UPLOAD, within(0.1))
+            reader.start_reading()  # the connection ends only with the child
 
-            assert raised.value.is_partial
-            assert reader.read() < len(BODY)
+        assert raised.value.is_partial
+        assert reader.size() < len(BODY)
 
 
 @sees_unsent_bytes
@@ -425,7 +431,7 @@ def test_a_timeout_over_tls_names_its_limit(kind, body, timeouts, limit):
         send(kind, server.url, body, timeouts)
 
 
-def test_a_large_request_arrives_whole_over_tls(kind, parser):
+def test_a_large_request_arrives_whole_over_tls(kind):
     with Loopback(tls=server_context()) as server:
         send(kind, server.url, BODY * 3, Timeouts(20, 20))
 

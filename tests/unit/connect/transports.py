@@ -1,4 +1,4 @@
-"""Fixtures that run a test with both HTTP transports, and with both parsers."""
+"""Fixtures that run a test with both HTTP transports."""
 
 import asyncio
 
@@ -8,11 +8,6 @@ from tests.support.loopback import Loopback
 from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
-
-
-@pytest.fixture
-def parser():
-    return "h11"
 
 
 @pytest.fixture(scope="module")
@@ -41,7 +36,7 @@ def kind(request):
 
 
 @pytest.fixture
-def serve(kind, parser):
+def serve(kind):
     """Starts servers, and transports to them; stops both."""
     started = []
 

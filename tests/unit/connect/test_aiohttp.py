@@ -1,0 +1,61 @@
+"""The transport of httpx-aiohttp, which the manual recommends for busy asyncio services."""
+
+import asyncio
+
+import pytest
+from httpx_aiohttp.httpx2 import AiohttpTransport
+
+import weaviate
+from tests.support.loopback import Loopback, raw, reset, respond, silence
+from tests.support.web_servers import free_port
+from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
+
+pytestmark = pytest.mark.large_package
+
+META = respond(b'{"version": "1.30.0"}')
+
+
+def create_through_aiohttp(url, text="Tides", timeout=20, **settings):
+    async def create():
+        async with weaviate.AsyncClient(
+            url,
+            weaviate.AuthApiKey("key"),
+            startup_period=None,
+            additional_config=weaviate.Config(repairs=False, **settings),
+            transport=AiohttpTransport(),
+        ) as client:
+            await client.with_options(timeout=timeout).data_object.create({"text": text}, "Note")
+
+    asyncio.run(create())
+
+
+@pytest.mark.parametrize("end", [reset, raw(b"")], ids=["reset", "closed"])
+def test_a_write_whose_connection_breaks_is_not_sent_again(end):
+    with Loopback(META, end) as server, pytest.raises(WeaviateConnectionError) as caught:
+        create_through_aiohttp(server.url)
+
+    assert [exchange.line for exchange in server.exchanges[1:]] == ["POST /v1/objects HTTP/1.1"]
+    assert caught.value.sent
+
+
+def test_a_refused_connection_has_sent_nothing():
+    with pytest.raises(WeaviateConnectionError, match="can't connect") as caught:
+        create_through_aiohttp(f"http://127.0.0.1:{free_port()}", retry=None)
+
+    assert not caught.value.sent
+
+
+def test_a_silent_server_is_left_after_the_read_timeout():
+    with Loopback(META, silence) as server, pytest.raises(WeaviateTimeoutError) as caught:
+        create_through_aiohttp(server.url, timeout=0.5)
+
+    assert caught.value.sent
+
+
+@pytest.mark.filterwarnings("ignore:Sending a large body:ResourceWarning")
+def test_the_total_timeout_ends_an_upload_that_nobody_reads():
+    with (
+        Loopback(META, lambda exchange: exchange.stopped.wait() and False, early=True) as server,
+        pytest.raises(WeaviateTimeoutError, match="the total timeout"),
+    ):
+        create_through_aiohttp(server.url, "x" * 2**24, total_timeout=1)
