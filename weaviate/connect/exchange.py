@@ -122,8 +122,6 @@ class Exchange:
 
     def error(self, error: Exception) -> WeaviateConnectionError:
         """Convert an error of the library to this package's connection error or timeout error."""
-        if isinstance(error, self.library.PoolTimeout) and not str(error):
-            error = self.library.PoolTimeout("all connections are busy")
         ours = request_error(
             self.request,
             str(self.url),

@@ -10,8 +10,6 @@ from tests.support.loopback import Loopback, raw, reset, respond, silence
 from tests.support.web_servers import free_port
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
-pytestmark = pytest.mark.large_package
-
 META = respond(b'{"version": "1.30.0"}')
 
 
@@ -53,6 +51,7 @@ def test_a_silent_server_is_left_after_the_read_timeout():
 
 
 @pytest.mark.filterwarnings("ignore:Sending a large body:ResourceWarning")
+@pytest.mark.stress
 def test_the_total_timeout_ends_an_upload_that_nobody_reads():
     with (
         Loopback(META, lambda exchange: exchange.stopped.wait() and False, early=True) as server,

@@ -83,11 +83,10 @@ def read(client, name):
 
 def queue_up(threads, client, name):
     """Read a class in another thread. Return its future once the request waits for a connection, or has ended."""
-    in_flight = client._connection._transport._pool().in_flight
-    earlier = set(in_flight)
+    tickets = client._connection._transport._pool().tickets
+    earlier = set(tickets)
     call = threads.submit(read, client, name)
-    wait_until(lambda: call.done() or set(in_flight) - earlier)
-    time.sleep(0.05)  # httpx2 does not show when the request has joined its queue
+    wait_until(lambda: call.done() or any(ticket.locked() for ticket in set(tickets) - earlier))
     return call
 
 
@@ -157,18 +156,43 @@ def test_the_next_thread_gets_its_turn_wherever_ctrl_c_arrives(server, threads):
     assert len(calls) > 10
 
 
-@pytest.mark.stress
-@pytest.mark.filterwarnings("ignore::ResourceWarning", "ignore::pytest.PytestUnraisableExceptionWarning")
-def test_later_calls_get_their_own_answers_wherever_ctrl_c_arrives_in_httpx2(server, threads):
-    def press_ctrl_c():
+def test_a_thread_that_waits_already_gets_its_turn_after_ctrl_c_at_the_end_of_a_request(server, threads, monkeypatch):
+    def interrupted(_):
+        monkeypatch.undo()
         raise KeyboardInterrupt
 
     with server.client(pool_size=1) as client:
-        read(client, "First")
+        first = threads.submit(read, client, "Slow")
+        wait_until(lambda: server.addresses)
+        second = queue_up(threads, client, "Next")
+        monkeypatch.setattr(http._Pool, "wake", interrupted)
+
+        server.may_answer.set()
+
+        assert isinstance(first.exception(), KeyboardInterrupt)
+        assert second.result() == "Next"
+
+
+@pytest.mark.stress
+@pytest.mark.filterwarnings("ignore::ResourceWarning", "ignore::pytest.PytestUnraisableExceptionWarning")
+def test_other_calls_get_their_own_answers_wherever_ctrl_c_arrives_in_httpx2(server, threads):
+    def press_ctrl_c():
+        raise KeyboardInterrupt
+
+    with server.client(pool_size=2) as client:
         for place in itertools.count():
-            if not read_with_signal(client, place, press_ctrl_c, lambda file: "httpcore2" in file or "httpx2" in file):
-                break
+            server.may_answer.clear()
+            in_flight = threads.submit(read, client, f"Slow{place}")
+            wait_until(lambda name=f"Slow{place}": name in server.addresses)
+            read(client, "Before")
+
+            was_pressed = read_with_signal(client, place, press_ctrl_c, lambda file: "httpcore2" in file)
+            server.may_answer.set()
+
+            assert in_flight.result(PATIENCE) == f"Slow{place}"
             assert threads.submit(read, client, "Next").result(PATIENCE) == "Next"
+            if not was_pressed:
+                break
     gc.collect()
 
     assert place > 100

@@ -507,7 +507,9 @@ def test_waiting_for_a_connection_of_the_pool_ends_at_the_deadline(serve):
         first = pool.submit(transport.send, GET, Deadline(10, 10))
         assert arrived.wait(10)
 
-        with pytest.raises(WeaviateTimeoutError, match="GET /schema .* timed out: all connections are busy") as caught:
+        with pytest.raises(
+            WeaviateTimeoutError, match="GET /schema .* timed out: all 1 connections are busy"
+        ) as caught:
             transport.send(GET, Deadline(10, 10, time.monotonic() + 0.03))
 
         assert not caught.value.sent
@@ -537,13 +539,13 @@ def test_threads_get_their_own_responses(serve):
 @blocking
 def test_threads_that_send_the_first_requests_at_once_share_one_pool(serve, monkeypatch):
     together = threading.Barrier(2, timeout=60)
-    transport_of_httpx2 = httpx2.HTTPTransport
+    limits = httpx2.Limits
 
     def when_both_make_a_pool(**options):
         together.wait()
-        return transport_of_httpx2(**options)
+        return limits(**options)
 
-    monkeypatch.setattr(httpx2, "HTTPTransport", when_both_make_a_pool)
+    monkeypatch.setattr(httpx2, "Limits", when_both_make_a_pool)
     transport, server = serve(max_connections=1, keep_alive=600)
 
     with ThreadPoolExecutor(2) as pool:

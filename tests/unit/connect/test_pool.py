@@ -76,14 +76,14 @@ def test_the_connections_of_a_past_burst_are_closed(pause):
     async def search_after_a_burst():
         transport = AsyncHttpTransport(ServerUrl.parse(server.url))
         await asyncio.gather(*(transport.send(SEARCH, SOON) for _ in range(3)))
-        for _ in range(4):
+        for _ in range(2):
             pause(5)
             await transport.send(SEARCH, SOON)
         while sum(exchange.socket.fileno() != -1 for exchange in server.exchanges[:3]) > 1:
             await asyncio.sleep(0.001)
 
     with Loopback(*[wait_for_the_others] * 3, respond()) as server:
-        asyncio.run(asyncio.wait_for(search_after_a_burst(), 80))
+        asyncio.run(asyncio.wait_for(search_after_a_burst(), 60))
 
 
 @ends

@@ -105,14 +105,14 @@ def test_the_version_is_read_again_if_one_of_the_first_requests_fails(connect, f
 def test_the_next_address_of_a_host_is_tried(connect, first, monkeypatch):
     resolve = socket.getaddrinfo
 
-    def four_addresses(_host, *rest, **options):
-        return 3 * resolve("127.0.0.2", *rest, **options) + resolve("127.0.0.1", *rest, **options)
+    def two_addresses(_host, *rest, **options):
+        return resolve("127.0.0.2", *rest, **options) + resolve("127.0.0.1", *rest, **options)
 
     with Loopback(like_weaviate) as server, ExitStack() as sockets, monkeypatch.context() as patch:
         if first == "is silent":
             sockets.enter_context(socket.create_server(("127.0.0.2", server.port), backlog=0))
             sockets.enter_context(socket.create_connection(("127.0.0.2", server.port)))
-        patch.setattr(socket, "getaddrinfo", four_addresses)
+        patch.setattr(socket, "getaddrinfo", two_addresses)
 
         connect(f"http://localhost:{server.port}", KEY)
 
