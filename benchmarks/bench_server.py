@@ -6,10 +6,9 @@ where a regular expression matches the title of the table followed by the name.
 
 Where the client's time goes, for whoever wants to reduce it:
 
-* In a search for 10 rows, nearly half of the Python instructions decode the rows, which version 4 leaves to protobuf's
-  C code. HTTP and the pool take an eighth, building the query a tenth, and the checks for server bugs a twentieth.
-* A count is one write and one read on the socket, and spends most of its time in the server. Forwarding a message from
-  the HTTP port to the gRPC service adds about a tenth to the server's CPU time.
+* In a small search, httpx2 with httpcore2 and h11 runs about half of the Python instructions. Next comes decoding the
+  rows, which version 4 leaves to protobuf's C code. `bench_counts.py --explain` lists the instructions of each file.
+* Forwarding a message from the HTTP port to the gRPC service adds about a tenth to the server's CPU time for a count.
 * An import spends a third of its CPU time on converting lists of floats to bytes. Copying the rows of a generator,
   which may reuse a list, takes another sixth.
 """
@@ -101,6 +100,18 @@ TABLES = (
             Work("import of 20,000 objects", 5, imports=20_000, warms_up=False),
             Work("20,000 objects added to a batch", 2, imports=20_000, warms_up=False),
         ),
+    ),
+    Table(
+        "with TLS, without GraphQL, 20 ms away",
+        ("ours", "v4"),
+        (
+            Work("10 rows", 15, 5),
+            Work("count", 15, 5),
+            Work("500 searches, 50 in flight", 9),
+            Work("1,000 rows", 15),
+            Work("import of 20,000 objects", 3, imports=20_000, warms_up=False),
+        ),
+        round_trip=20,
     ),
     Table(
         "with GraphQL",
