@@ -162,9 +162,9 @@ class Exchange:
 
 
 @lru_cache(maxsize=64)
-def parse_url(library: Any, url: str) -> Any:
-    """Return a `URL` of the library. Parsing would take a tenth of a small query's time."""
-    return library.URL(url)
+def parse_url(kind: Any, url: str) -> Any:
+    """Return a URL as `kind`, the library's class for URLs. Most requests go to a few, and parsing is slow."""
+    return kind(url)
 
 
 def _decode_headers(pairs: list[tuple[bytes, bytes]]) -> dict[str, str]:

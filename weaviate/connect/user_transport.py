@@ -60,7 +60,7 @@ class _UserTransport:
         exchange = Exchange(library, self._url, request, deadline, self._max_response_bytes)
         return exchange, library.Request(
             request.method,
-            parse_url(library, f"{self._url}{request.target}"),
+            parse_url(library.URL, f"{self._url}{request.target}"),
             headers=default_headers() | dict(request.headers),  # the last value of a name counts
             content=request.content,
             extensions={"timeout": exchange.timeouts()},

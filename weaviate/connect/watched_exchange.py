@@ -183,7 +183,8 @@ async def trace_async(event: str, info: dict[str, Any]) -> None:
 def _watch(stream: Any) -> None:
     """Make a network stream, blocking or not, obey the deadline of its current exchange, and report its reads."""
     # Bound methods would make a cycle, and a socket that httpcore2 drops would stay open until a garbage collection.
-    kind, same = type(stream), weakref.proxy(stream)
+    kind: Any = stream.__class__
+    same = weakref.proxy(stream)
 
     def read(max_bytes: int, timeout: float | None = None) -> Any:  # noqa: ARG001 - it is that of the first read
         exchange = _CURRENT.get()

@@ -5,6 +5,7 @@ import os
 import queue
 import socket
 import sys
+import textwrap
 import threading
 import time
 import warnings
@@ -18,6 +19,7 @@ import weaviate
 from tests.support.loopback import Loopback, drip, reset, respond, server_context, silence
 from tests.support.relay import AUTHORITY, Relay
 from tests.support.stand_ins import ScriptedTransport, connection_over
+from tests.support.tools import run_python
 from tests.unit.connect.transports import InLoop
 from weaviate.connect import Request
 from weaviate.connect.async_http import AsyncHttpTransport
@@ -189,10 +191,10 @@ def send(kind, url, content, timeouts):
         return transport.send(Request("POST", "/v1/x", content=content), timeouts.deadline(time.monotonic))
 
 
-sees_unsent_bytes = pytest.mark.skipif(sys.platform != "linux", reason="only Linux tells which bytes it has never sent")
+buffers_little = pytest.mark.skipif(sys.platform != "linux", reason="how much other systems buffer is not known")
 
 
-@sees_unsent_bytes
+@buffers_little
 def test_an_upload_whose_connection_breaks_is_partial(kind):
     def reset_when_the_buffers_are_full(exchange):
         if kind is InLoop:  # its loop gets the next turn after the write
@@ -283,7 +285,7 @@ def forked_child(last_act=lambda: None):
         os.waitpid(child, 0)
 
 
-@sees_unsent_bytes
+@buffers_little
 @pytest.mark.parametrize("tls", [None, server_context()], ids=["http", "https"])
 @pytest.mark.parametrize("meanwhile", [nullcontext, forked_child], ids=["alone", "with a child"])
 def test_the_rest_of_an_upload_that_timed_out_never_arrives(kind, tls, meanwhile):
@@ -303,7 +305,7 @@ def test_the_rest_of_an_upload_that_timed_out_never_arrives(kind, tls, meanwhile
         assert reader.size() < len(BODY)
 
 
-@sees_unsent_bytes
+@buffers_little
 @pytest.mark.parametrize("tls", [None, server_context()], ids=["http", "https"])
 def test_the_rest_of_an_upload_does_not_arrive_while_the_event_loop_is_busy(tls):
     reader = LateReader()
@@ -322,7 +324,26 @@ def test_the_rest_of_an_upload_does_not_arrive_while_the_event_loop_is_busy(tls)
     assert size < len(BODY)
 
 
-@sees_unsent_bytes
+@buffers_little
+@pytest.mark.tools
+def test_an_upload_that_timed_out_never_arrives_with_a_python_that_lacks_the_socket_option():
+    program = f"""
+        import socket, sys
+        vars(socket).pop("TCP_NOTSENT_LOWAT", None)
+        from weaviate.connect import Deadline, Request, encoding, http
+
+        transport = http.HttpTransport(encoding.ServerUrl.parse(sys.argv[1]))
+        transport.send(Request("POST", "/v1/x", content=bytes({len(BODY)})), Deadline(60, 0.1))
+    """
+    reader = LateReader()
+    with Loopback(reader, early=True) as server:
+        done = run_python("-c", textwrap.dedent(program), server.url)
+
+        assert "WeaviateTimeoutError" in done.stderr
+        assert reader.read() < len(BODY)
+
+
+@buffers_little
 def test_a_child_that_closes_its_transport_leaves_the_upload_of_its_parent_alone():
     reader = LateReader()
     with (
