@@ -74,10 +74,10 @@ def some_uuids(count):
 
 @with_both_clients
 @pytest.mark.since("1.39")
-def test_a_first_delete_takes_two_round_trips(weaviate_server, fill, connect_to):
+def test_a_first_delete_takes_three_requests(weaviate_server, fill, connect_to):
     fill(some_uuids(5))
     with (
-        closing(Proxy(weaviate_server.url, {"ready", "meta"}, {NAME, "Search"})) as proxy,
+        closing(Proxy(weaviate_server.url, {"ready", "meta"})) as proxy,
         connect_to(url=proxy.front.url, verify=AUTHORITY) as client,
     ):
         proxy.asked.clear()

@@ -13,24 +13,17 @@ from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 META = respond(b'{"version": "1.30.0"}')
 
 
-def create_through_aiohttp(url, text="Tides", timeout=20, **settings):
-    async def create():
-        async with weaviate.AsyncClient(
-            url,
-            weaviate.AuthApiKey("key"),
-            startup_period=None,
-            additional_config=weaviate.Config(repairs=False, **settings),
-            transport=AiohttpTransport(),
-        ) as client:
-            await client.with_options(timeout=timeout).data_object.create({"text": text}, "Note")
-
-    asyncio.run(create())
+async def create(url, text="Tides", timeout=20, **settings):
+    config = weaviate.Config(repairs=False, **settings)
+    options = {"startup_period": None, "additional_config": config, "transport": AiohttpTransport()}
+    async with weaviate.AsyncClient(url, weaviate.AuthApiKey("key"), **options) as client:
+        await client.with_options(timeout=timeout).data_object.create({"text": text}, "Note")
 
 
 @pytest.mark.parametrize("end", [reset, raw(b"")], ids=["reset", "closed"])
 def test_a_write_whose_connection_breaks_is_not_sent_again(end):
     with Loopback(META, end) as server, pytest.raises(WeaviateConnectionError) as caught:
-        create_through_aiohttp(server.url)
+        asyncio.run(create(server.url))
 
     assert [exchange.line for exchange in server.exchanges[1:]] == ["POST /v1/objects HTTP/1.1"]
     assert caught.value.sent
@@ -38,14 +31,14 @@ def test_a_write_whose_connection_breaks_is_not_sent_again(end):
 
 def test_a_refused_connection_has_sent_nothing():
     with pytest.raises(WeaviateConnectionError, match="can't connect") as caught:
-        create_through_aiohttp(f"http://127.0.0.1:{free_port()}", retry=None)
+        asyncio.run(create(f"http://127.0.0.1:{free_port()}", retry=None))
 
     assert not caught.value.sent
 
 
 def test_a_silent_server_is_left_after_the_read_timeout():
     with Loopback(META, silence) as server, pytest.raises(WeaviateTimeoutError) as caught:
-        create_through_aiohttp(server.url, timeout=0.5)
+        asyncio.run(create(server.url, timeout=0.5))
 
     assert caught.value.sent
 
@@ -53,8 +46,9 @@ def test_a_silent_server_is_left_after_the_read_timeout():
 @pytest.mark.filterwarnings("ignore:Sending a large body:ResourceWarning")
 @pytest.mark.stress
 def test_the_total_timeout_ends_an_upload_that_nobody_reads():
-    with (
-        Loopback(META, lambda exchange: exchange.stopped.wait() and False, early=True) as server,
-        pytest.raises(WeaviateTimeoutError, match="the total timeout"),
-    ):
-        create_through_aiohttp(server.url, "x" * 2**24, total_timeout=1)
+    not_reading = Loopback(META, lambda exchange: exchange.stopped.wait() and False, early=True)
+
+    with asyncio.Runner() as runner:
+        with not_reading as server, pytest.raises(WeaviateTimeoutError, match="the total timeout"):
+            runner.run(create(server.url, "x" * 2**24, total_timeout=3))
+        runner.run(asyncio.sleep(0.1))  # aiohttp goes on with the upload until it sees that the server is gone
