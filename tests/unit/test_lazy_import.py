@@ -73,10 +73,8 @@ def test_a_client_over_http_loads_its_engine_alone():
     with Loopback(respond(b'{"version":"1.39.0"}')) as server:
         found = loaded(f"import weaviate; weaviate.Client({server.url!r}, weaviate.AuthApiKey('k')).close()")
 
-    assert "httpcore2" in found
-    assert (
-        found & {"httpx2", "httpx", "httpcore", "graphql", "gql", "weaviate_graphql", "weaviate_rest", "numpy"} == set()
-    )
+    assert found >= {"httpx2", "httpcore2"}
+    assert found & {"httpx", "httpcore", "graphql", "gql", "weaviate_graphql", "weaviate_rest", "numpy"} == set()
 
 
 @pytest.mark.tools

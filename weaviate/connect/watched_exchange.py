@@ -23,6 +23,7 @@ import httpx2
 
 from weaviate.connect.exchange import Exchange
 from weaviate.connect.retry import SLOW_SECONDS
+from weaviate.connect.transport import shortest
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
 if TYPE_CHECKING:
@@ -64,6 +65,10 @@ class WatchedExchange(Exchange):
         _CURRENT.reset(self._token)
         if self.is_connecting and isinstance(error, UnicodeError):  # `socket` raises it for an illegal host name
             raise self.error(error) from error
+
+    def timeouts(self) -> dict[str, float | None]:
+        """Return the seconds for each wait. A short read timeout does not shorten the connect timeout."""
+        return super().timeouts() | {"connect": shortest(self.deadline.connect, self.deadline.remaining())}
 
     def content(self) -> httpx2.ByteStream | _Upload:
         """Return the body of the request as a stream."""

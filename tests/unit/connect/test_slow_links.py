@@ -141,6 +141,14 @@ def test_a_blocking_name_lookup_may_take_longer_than_the_connect_timeout(monkeyp
     assert paths(server) == ["ready", "meta"]
 
 
+def test_a_short_read_timeout_does_not_shorten_the_connect_timeout(kind, monkeypatch):
+    with Loopback(silence) as server, monkeypatch.context() as patch:
+        slow_down_name_lookups(patch, 0.2)
+
+        with pytest.raises(WeaviateTimeoutError, match="no response within 0.05 s"):
+            send(kind, f"http://localhost:{server.port}", b"", Timeouts(60, 0.05, total=60))
+
+
 @both_clients
 def test_a_name_lookup_counts_toward_the_total_timeout(connect, monkeypatch):
     config = weaviate.Config(total_timeout=0.1)
