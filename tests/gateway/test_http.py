@@ -1,4 +1,4 @@
-"""The gateway as an HTTP server, with and without uvicorn, in front of a server that shows what it received."""
+"""The gateway as an HTTP server, in front of a server that shows what it received."""
 
 import asyncio
 import http.client
@@ -17,7 +17,7 @@ from starlette.routing import Mount
 
 from tests.gateway.process import gateway_process
 from tests.support.web_servers import QuietHandler, WebServer, running
-from weaviate.gateway import GatewayApp
+from weaviate.gateway import GatewayApp, main
 from weaviate.local import serve
 from weaviate.search import introspection
 
@@ -50,10 +50,10 @@ def upstream():
         yield server
 
 
-@pytest.fixture(scope="module", params=["uvicorn", "threads"])
-def port(request, upstream):
+@pytest.fixture(scope="module")
+def port(upstream):
     limits = ["--max-body-bytes=20000000", "--max-query-bytes=1000"]
-    with gateway_process(upstream.url, *limits, uvicorn=request.param == "uvicorn") as (_, port):
+    with gateway_process(upstream.url, *limits) as (_, port):
         yield port
 
 
@@ -138,9 +138,9 @@ def test_a_request_whose_caller_has_left_is_canceled(upstream):
 
 
 @needs_signals
-@pytest.mark.parametrize(("uvicorn", "workers"), [(False, 1), (True, 1), (True, 2)])
-def test_sigterm_closes_the_port_and_lets_running_requests_finish(upstream, uvicorn, workers):
-    started = gateway_process(upstream.url, f"--workers={workers}", uvicorn=uvicorn)
+@pytest.mark.parametrize("workers", [1, 2])
+def test_sigterm_closes_the_port_and_lets_running_requests_finish(upstream, workers):
+    started = gateway_process(upstream.url, f"--workers={workers}")
     with started as (process, port), connect(port) as caller:
         caller.request("GET", "/v1/slow", headers=KEY)
         _, release = upstream.waiting.get(timeout=60)
@@ -165,12 +165,15 @@ def test_the_access_log_has_no_keys(upstream):
         assert process.stderr.readline().endswith('"GET /v1/meta HTTP/1.1" 200\n')
 
 
-def test_without_the_extra_the_command_says_that_it_is_for_one_user(upstream):
-    with gateway_process(upstream.url, uvicorn=False) as (process, _):
-        line = process.stderr.readline()
+@pytest.mark.smoke
+def test_without_uvicorn_the_command_names_the_extra(upstream, monkeypatch, capsys):
+    monkeypatch.setitem(sys.modules, "uvicorn", None)
 
-    assert "for one user" in line
-    assert "[gateway]" in line
+    assert main(["--upstream", upstream.url, "--port=0"]) == 1
+
+    message = capsys.readouterr().err
+    assert "the gateway needs the package uvicorn: pip install" in message
+    assert "[gateway]" in message
 
 
 def test_the_application_can_be_mounted(upstream):

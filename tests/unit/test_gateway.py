@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
+from tests.gateway.process import BlockingGateway
 from tests.support.definitions import typed
 from tests.support.messages import reply_with
 from tests.support.stand_ins import URL, UUID, answer
@@ -14,7 +15,7 @@ from weaviate.connect.flow import drive
 from weaviate.connect.protobuf import decode
 from weaviate.connect.transport import Request
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
-from weaviate.gateway import Gateway, Limits
+from weaviate.gateway import Limits
 
 GRAPHQL_OFF = answer(422, {"error": [{"message": "graphql api is disabled"}]}, access_control_allow_origin="*")
 GRAPHQL_ANSWER = answer(200, {"data": {"Get": {"Article": [{"title": "from GraphQL"}]}}})
@@ -56,7 +57,9 @@ def test_other_requests_are_passed_on_as_they_are():
     server = Server(others=answer(404, b"<gone>", content_type="text/html", x_trace="5", connection="close"))
     headers = (("host", "localhost:8080"), ("connection", "keep-alive"), ("x-openai-api-key", "secret"))
 
-    response = Gateway(URL, server).respond(Request("PUT", "/v1/objects/Article/1?tenant=a%20b", headers, b"{}"))
+    response = BlockingGateway(URL, server).respond(
+        Request("PUT", "/v1/objects/Article/1?tenant=a%20b", headers, b"{}")
+    )
 
     (request,) = server.requests
     assert (request.method, request.target, request.content) == ("PUT", "/v1/objects/Article/1?tenant=a%20b", b"{}")
@@ -67,7 +70,7 @@ def test_other_requests_are_passed_on_as_they_are():
 
 def test_the_server_answers_queries_while_it_has_graphql():
     server = Server(graphql=GRAPHQL_ANSWER)
-    gateway = Gateway(URL, server)
+    gateway = BlockingGateway(URL, server)
 
     assert [ask(gateway, QUERY).content, ask(gateway, QUERY).content] == [GRAPHQL_ANSWER.content] * 2
     assert server.apis == ["graphql", "graphql"]
@@ -75,7 +78,7 @@ def test_the_server_answers_queries_while_it_has_graphql():
 
 def test_queries_are_translated_when_graphql_is_off():
     server = Server()
-    gateway = Gateway(URL, server)
+    gateway = BlockingGateway(URL, server)
 
     responses = [ask(gateway, QUERY, authorization="Bearer key", x_cohere_api_key="secret") for _ in range(2)]
 
@@ -92,7 +95,7 @@ def test_queries_are_translated_when_graphql_is_off():
 
 def test_credentials_of_one_request_are_not_sent_with_the_next():
     server = Server()
-    gateway = Gateway(URL, server)
+    gateway = BlockingGateway(URL, server)
 
     ask(gateway, QUERY, authorization="Bearer key", x_cohere_api_key="secret")
     ask(gateway, QUERY)
@@ -104,14 +107,14 @@ def test_variables_and_the_name_of_the_operation():
     server = Server()
     text = "query Titles($limit: Int) {Get {Article(limit: $limit) {title}}} query Other {Get {Author {name}}}"
 
-    response = ask(Gateway(URL, server), {"query": text, "variables": {"limit": 7}, "operationName": "Titles"})
+    response = ask(BlockingGateway(URL, server), {"query": text, "variables": {"limit": 7}, "operationName": "Titles"})
 
     assert response.json() == ARTICLES
     assert decode("SearchRequest", server.requests[-1].content)["limit"] == 7
 
 
 def test_a_batch_of_queries():
-    response = ask(Gateway(URL, Server()), [QUERY, {"query": "{Get {"}, QUERY], "/v1/graphql/batch")
+    response = ask(BlockingGateway(URL, Server()), [QUERY, {"query": "{Get {"}, QUERY], "/v1/graphql/batch")
 
     first, wrong, last = response.json()
     assert (first, last) == (ARTICLES, ARTICLES)
@@ -131,7 +134,7 @@ def test_a_batch_of_queries():
     ],
 )
 def test_invalid_bodies(path, body, status, message):
-    response = ask(Gateway(URL, Server()), body, path)
+    response = ask(BlockingGateway(URL, Server()), body, path)
 
     assert response.status_code == status
     assert message in response.json()["error"][0]["message"]
@@ -139,7 +142,7 @@ def test_invalid_bodies(path, body, status, message):
 
 def test_a_clause_that_needs_graphql_is_named_until_the_server_has_it():
     server = Server()
-    gateway = Gateway(URL, server)
+    gateway = BlockingGateway(URL, server)
     question = {"query": '{Get {Article(ask: {question: "Why?"}) {title}}}'}
 
     response = ask(gateway, question)
@@ -151,7 +154,7 @@ def test_a_clause_that_needs_graphql_is_named_until_the_server_has_it():
 
 def test_wrong_credentials_get_the_answer_of_the_server():
     server = Server()
-    gateway = Gateway(URL, server)
+    gateway = BlockingGateway(URL, server)
     ask(gateway, QUERY)
     server.messages = answer(500, {"code": "unknown", "message": "extract auth: unauthorized: invalid api key"})
     server.graphql = answer(401, {"code": 401, "message": "invalid api key"})
@@ -178,7 +181,7 @@ def test_wrong_credentials_get_the_answer_of_the_server():
     ],
 )
 def test_failures(messages, status, text):
-    response = ask(Gateway(URL, Server(messages=messages)), QUERY)
+    response = ask(BlockingGateway(URL, Server(messages=messages)), QUERY)
 
     assert response.status_code == status
     assert text in response.json()["error"][0]["message"]
@@ -187,7 +190,7 @@ def test_failures(messages, status, text):
 def test_a_cluster_of_the_cloud_is_told_its_url():
     server = Server()
 
-    ask(Gateway("https://my.weaviate.cloud", server), QUERY)
+    ask(BlockingGateway("https://my.weaviate.cloud", server), QUERY)
 
     assert {dict(request.headers)["x-weaviate-cluster-url"] for request in server.requests} == {
         "https://my.weaviate.cloud"
@@ -199,7 +202,7 @@ FORBIDDEN = answer(403, {"error": [{"message": "due to GraphQL introspection, th
 
 def test_users_who_may_read_only_some_classes_get_answers():
     server = Server(graphql=FORBIDDEN)
-    gateway = Gateway(URL, server)
+    gateway = BlockingGateway(URL, server)
 
     assert [ask(gateway, QUERY).json() for _ in range(2)] == [ARTICLES, ARTICLES]
     server.graphql = GRAPHQL_ANSWER  # for another user
@@ -210,7 +213,7 @@ def test_users_who_may_read_only_some_classes_get_answers():
     ("messages", "status"), [(answer(404), 403), (answer(403, {"code": "permission_denied", "message": "no"}), 403)]
 )
 def test_a_forbidden_query_stays_forbidden(messages, status):
-    response = ask(Gateway(URL, Server(graphql=FORBIDDEN, messages=messages)), QUERY)
+    response = ask(BlockingGateway(URL, Server(graphql=FORBIDDEN, messages=messages)), QUERY)
 
     assert response.status_code == status
 
@@ -229,7 +232,7 @@ REFUSED = answer(401, {"code": 401, "message": "invalid api key"})
 )
 def test_the_server_checks_other_credentials_before_their_query_is_read(other):
     server = Server()
-    gateway = Gateway(URL, server)
+    gateway = BlockingGateway(URL, server)
     ask(gateway, QUERY, authorization="Bearer key")
     server.graphql = REFUSED
 
@@ -238,7 +241,7 @@ def test_the_server_checks_other_credentials_before_their_query_is_read(other):
 
 def test_an_accepted_key_in_the_url_does_not_stand_for_another_one():
     server = Server()
-    gateway = Gateway(URL, server)
+    gateway = BlockingGateway(URL, server)
     assert ask(gateway, QUERY, "/v1/graphql?access_token=key").json() == ARTICLES
     server.graphql = REFUSED
 
@@ -247,7 +250,7 @@ def test_an_accepted_key_in_the_url_does_not_stand_for_another_one():
 
 def test_credentials_are_checked_again_after_ten_seconds():
     server, now = Server(), [0.0]
-    gateway = Gateway(URL, server, clock=lambda: now[0])
+    gateway = BlockingGateway(URL, server, clock=lambda: now[0])
     ask(gateway, QUERY)
     server.graphql, now[0] = REFUSED, 10.0
 
@@ -265,7 +268,7 @@ def test_credentials_are_checked_again_after_ten_seconds():
 def test_a_query_with_too_many_tokens_is_not_translated(path, body):
     server = Server()
 
-    response = ask(Gateway(URL, server, Limits(max_query_tokens=50)), body, path)
+    response = ask(BlockingGateway(URL, server, Limits(max_query_tokens=50)), body, path)
 
     assert (response.status_code, server.apis) == (413, ["graphql"])
     assert "more than 50 tokens: split it, or raise the gateway's --max-query-tokens" in response.text
@@ -274,11 +277,11 @@ def test_a_query_with_too_many_tokens_is_not_translated(path, body):
 def test_a_string_and_a_vector_are_one_token_each():
     text = f'{{Get {{Article(hybrid: {{query: "{"a b " * 100}", vector: {[0.5] * 768}}}) {{title}}}}}}'
 
-    assert ask(Gateway(URL, Server(), Limits(max_query_tokens=50)), {"query": text}).json() == ARTICLES
+    assert ask(BlockingGateway(URL, Server(), Limits(max_query_tokens=50)), {"query": text}).json() == ARTICLES
 
 
 def test_a_long_string_without_its_end_is_a_syntax_error():
-    response = ask(Gateway(URL, Server()), {"query": '{Get {Article(after: "' + '\\"' * 50_000})
+    response = ask(BlockingGateway(URL, Server()), {"query": '{Get {Article(after: "' + '\\"' * 50_000})
 
     assert "Unterminated string" in response.json()["errors"][0]["message"]
 
@@ -294,30 +297,30 @@ def admit(gateway, path, length=1_000_000):
 
 @pytest.mark.parametrize("refusal", [REFUSED, answer(403), answer(302, location="/login"), answer(407)])
 def test_a_large_body_is_not_read_for_a_caller_that_a_proxy_refuses(refusal):
-    assert admit(Gateway(URL, Server(others=refusal)), "/v1/batch/objects").status_code == refusal.status_code
+    assert admit(BlockingGateway(URL, Server(others=refusal)), "/v1/batch/objects").status_code == refusal.status_code
 
 
 def test_a_proxy_may_pass_only_queries():
     server = Server(others=answer(403), graphql=answer(405))
 
-    assert admit(Gateway(URL, server), "/v1/graphql").size == Limits().max_query_bytes
+    assert admit(BlockingGateway(URL, server), "/v1/graphql").size == Limits().max_query_bytes
 
 
 def test_an_unknown_caller_cannot_announce_a_small_body_and_send_a_large_one():
-    assert admit(Gateway(URL, Server()), "/v1/batch/objects", length=2).size == 64 * 1024
+    assert admit(BlockingGateway(URL, Server()), "/v1/batch/objects", length=2).size == 64 * 1024
 
 
 @pytest.mark.parametrize("path", ["v1/meta", "/../other", "/v1/%2e%2E/..%2Fother"])
 def test_requests_stay_below_the_url_of_the_server(path):
     server = Server()
 
-    assert (admit(Gateway(f"{URL}/weaviate", server), path).status_code, server.requests) == (400, [])
+    assert (admit(BlockingGateway(f"{URL}/weaviate", server), path).status_code, server.requests) == (400, [])
 
 
 def test_cookies_in_several_lines_all_arrive():
     server = Server()
 
-    Gateway(URL, server).respond(Request("GET", "/v1/meta", (("cookie", "a=1"), ("cookie", "b=2"))))
+    BlockingGateway(URL, server).respond(Request("GET", "/v1/meta", (("cookie", "a=1"), ("cookie", "b=2"))))
 
     assert dict(server.requests[0].headers) == {"cookie": "a=1; b=2"}
 
@@ -326,20 +329,20 @@ def test_cookies_in_several_lines_all_arrive():
 def test_only_reads_may_take_an_old_connection(method, expected):
     server = Server()
 
-    Gateway(URL, server).respond(Request(method, "/v1/objects"))
+    BlockingGateway(URL, server).respond(Request(method, "/v1/objects"))
 
     assert server.requests[0].is_free_read is expected
 
 
 def test_a_web_page_can_read_that_the_server_is_down():
-    response = ask(Gateway(URL, Server(messages=WeaviateConnectionError("can't connect"))), QUERY)
+    response = ask(BlockingGateway(URL, Server(messages=WeaviateConnectionError("can't connect"))), QUERY)
 
     assert (response.status_code, response.headers["access-control-allow-origin"]) == (502, "*")
 
 
 def test_introspection_cannot_repeat_the_schema_without_end():
     classes = [{"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]}]
-    gateway = Gateway(URL, Server(others=answer(200, {"version": "1.39.0", "classes": classes, "aliases": []})))
+    gateway = BlockingGateway(URL, Server(others=answer(200, {"version": "1.39.0", "classes": classes, "aliases": []})))
     schemas, types = (" ".join(f"a{n}: {each}" for n in range(100)) for each in ("__schema {...s}", "types {name}"))
 
     response = ask(gateway, {"query": f"{{{schemas}}} fragment s on __Schema {{{types}}}"})
@@ -350,7 +353,7 @@ def test_introspection_cannot_repeat_the_schema_without_end():
 def test_a_huge_number_beside_a_vector_is_an_error_of_the_query():
     text = f"{{Get {{Article(nearVector: {{vector: {[0.5] * 20}}}, limit: [5E+0300]) {{title}}}}}}"
 
-    assert ask(Gateway(URL, Server()), {"query": text}).json()["errors"]
+    assert ask(BlockingGateway(URL, Server()), {"query": text}).json()["errors"]
 
 
 @pytest.mark.parametrize(
@@ -368,7 +371,7 @@ def test_a_vector_search_is_ranked_to_its_depth(body):
     hit = reply_with("SearchReply", {"results": [ROW | {"metadata": {"id": UUID}}]})
     server = Server(messages=hit, others=answer(200, {"class": "Article", "properties": typed(title="text")}))
 
-    response = ask(Gateway(URL, server), body)
+    response = ask(BlockingGateway(URL, server), body)
 
     assert response.json() == ARTICLES
     searches = [request for request in server.requests if request.target.endswith("/Search")]

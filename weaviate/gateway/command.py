@@ -8,21 +8,18 @@ import sys
 import threading
 from concurrent.futures import CancelledError
 from contextlib import ExitStack, closing, contextmanager
-from importlib import metadata
-from importlib.util import find_spec
 from typing import TYPE_CHECKING
 
+from weaviate._core.imports import optional_package
 from weaviate._core.terminal import CommandParser, escape_unknown_characters
 from weaviate.connect.async_http import AsyncHttpTransport
-from weaviate.connect.flow import drive, drive_async
-from weaviate.connect.http import HttpTransport
+from weaviate.connect.flow import drive_async
 from weaviate.connect.network import Network
 from weaviate.connect.transport import Request, Response
 from weaviate.gateway.limits import Limits
 from weaviate.gateway.proxy import Gateway, upstream_url
 from weaviate.local.grpc_server import AtEnd, GrpcServer
-from weaviate.local.http_server import HttpServer, wait_for_signal
-from weaviate.version import install_command
+from weaviate.local.http_server import wait_for_signal
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Sequence
@@ -41,10 +38,11 @@ EPILOG = """\
 Requests need the same credentials and headers as without the gateway. It passes
 them on, and does not store or log them.
 
+The gateway runs on uvicorn, which comes with the extra "gateway".
+
 example: python -m weaviate.gateway --upstream https://my-cluster.weaviate.network
 """
 
-_OLDEST_UVICORN = (0, 58)
 _SHUTDOWN_TIMEOUT = 600
 _LIMITS = {
     "max_body_bytes": "size of a request body",
@@ -67,39 +65,16 @@ def serve(
 ) -> None:
     """Run the gateway until SIGTERM or SIGINT, then finish the requests in flight."""
     url, limits = upstream_url(upstream), limits or Limits()
-    transport = HttpTransport(url, Network(trust_env=True), max_connections=limits.max_connections)
-    gateway = Gateway(str(url), transport, limits)
-    if _has_uvicorn():
-        from weaviate.gateway.workers import WorkerSettings, serving
+    optional_package("uvicorn", "the gateway", "gateway")
+    from weaviate.gateway.workers import WorkerSettings, serving
 
-        http = serving(host, port, WorkerSettings(str(url), limits, workers, access_log, shutdown_timeout))
-    elif workers == 1:
-        http = _serving_one_user(host, port, gateway, shutdown_timeout)
-    else:
-        raise ImportError(f"--workers needs uvicorn: {install_command('gateway')}")
-    with closing(transport), ExitStack() as running:
+    http = serving(host, port, WorkerSettings(str(url), limits, workers, access_log, shutdown_timeout))
+    with ExitStack() as running:
         grpc = ""
         if grpc_port is not None:
             calls = serving_grpc(host, grpc_port, url, limits, shutdown_timeout)
             grpc = f" and at gRPC port {running.enter_context(calls)}"
         wait_for_signal(f"The GraphQL gateway for {url} is ready at {running.enter_context(http)}{grpc}")
-
-
-def _has_uvicorn() -> bool:
-    """Return True if a recent enough uvicorn is installed, as the extra "gateway" requires."""
-    if find_spec("uvicorn") is None:
-        return False
-    return tuple(map(int, metadata.version("uvicorn").split(".")[:2])) >= _OLDEST_UVICORN
-
-
-@contextmanager
-def _serving_one_user(host: str, port: int, gateway: Gateway, shutdown_timeout: int) -> Generator[str]:
-    with HttpServer(host, port) as front:
-        front.admit = lambda head: drive(gateway.admit(head))
-        front.respond = gateway.respond
-        sys.stderr.write(f"This HTTP server is for one user. To share the gateway: {install_command('gateway')}\n")
-        with front.serving(shutdown_timeout):
-            yield front.url
 
 
 def _positive(text: str) -> int:
@@ -121,7 +96,7 @@ def _parser() -> argparse.ArgumentParser:
     add("--port", type=int, default=8080, help="default: 8080; 0 picks a free port")
     add("--grpc-port", type=int, help="also take the gRPC calls of weaviate-client 4, usually at 50051")
     add("--host", default="127.0.0.1", help="address to listen at, default: 127.0.0.1")
-    add("--workers", type=_positive, default=1, metavar="N", help='processes, default: 1; needs the extra "gateway"')
+    add("--workers", type=_positive, default=1, metavar="N", help="processes, default: 1")
     add("--no-access-log", dest="access_log", action="store_false", help="do not log requests to standard error")
     finishing = "time for running requests after SIGTERM, default: %(default)s"
     add("--shutdown-timeout", type=_positive, default=_SHUTDOWN_TIMEOUT, metavar="SECONDS", help=finishing)

@@ -1,4 +1,4 @@
-"""The gateway's request handling, as generators without I/O. The ASGI application and threaded servers run them."""
+"""The gateway's request handling, as generators without I/O. The ASGI application and the gRPC port run them."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from weaviate._server.error_texts import graphql_refusal
 from weaviate.connect.authentication import cluster_headers
 from weaviate.connect.connection import BaseConnection
 from weaviate.connect.encoding import ServerUrl
-from weaviate.connect.flow import drive, respond
+from weaviate.connect.flow import respond
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.server_apis import SERVER_DATE_HEADER, ServerApis, credential_in
 from weaviate.connect.tracebacks import hide_secrets
@@ -216,10 +216,6 @@ class Gateway:
         request = _with_deletion_time(_for_the_server(request))
         steps = self._answer_queries(request) if _is_query(request) else self._pass_on(request)
         return self._with_errors(request, steps)
-
-    def respond(self, request: Request) -> Response:
-        """Run `answer` in this thread."""
-        return drive(self.answer(request))
 
     def _is_on_the_server(self, path: str) -> bool:
         """Return False for a path that could lead to another host or service if it is appended to the server's URL."""

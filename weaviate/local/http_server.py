@@ -1,4 +1,4 @@
-"""The HTTP/1.1 server of local mode and of the GraphQL gateway."""
+"""The HTTP/1.1 server of local mode."""
 
 from __future__ import annotations
 
@@ -88,26 +88,17 @@ class HttpServer(socketserver.ThreadingTCPServer):
             raise ValueError(f"can't listen at {host}:{port}: {error}") from error
         self.url = f"http://{host_and_port(host, self.server_address[1])}"
         self.admit: Callable[[Request], BodyLimit | Response] = _default_limit
-        self.running: set[Handler] = set()
-        self.is_stopping = False
         self._connections: set[socket.socket] = set()
 
     @contextmanager
-    def serving(self, shutdown_timeout: float = 0) -> Generator[None]:
-        """Answer requests in other threads.
-
-        The end of the `with` block waits up to `shutdown_timeout` seconds for running requests, then ends connections.
-        """
+    def serving(self) -> Generator[None]:
+        """Answer requests in other threads. The end of the `with` block ends all connections."""
         threading.Thread(target=self.serve_forever, kwargs={"poll_interval": 0.02}, daemon=True).start()
         try:
             yield
         finally:
             self.shutdown()
             self.server_close()
-            self.is_stopping = True
-            end = time.monotonic() + shutdown_timeout
-            while self.running and time.monotonic() < end:
-                time.sleep(0.02)
             for connection in self._connections.copy():
                 with suppress(OSError):
                     connection.shutdown(socket.SHUT_RDWR)
@@ -141,7 +132,6 @@ class Handler(BaseHTTPRequestHandler):
 
     def answer(self) -> None:
         """Answer one request."""
-        self.server.running.add(self)
         try:
             request = self.read_request()
         except ValueError:
@@ -150,9 +140,7 @@ class Handler(BaseHTTPRequestHandler):
             if isinstance(request, Response):
                 self.refuse(request)
             else:
-                self.write(self.server.respond(request), is_last=self.server.is_stopping)
-        finally:
-            self.server.running.discard(self)
+                self.write(self.server.respond(request), is_last=False)
 
     do_GET = do_HEAD = do_POST = do_PUT = do_PATCH = do_DELETE = do_OPTIONS = answer  # noqa: N815 - names of the base class
 

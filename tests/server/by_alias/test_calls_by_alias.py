@@ -5,6 +5,7 @@ from contextlib import closing
 import pytest
 
 import weaviate
+from tests.gateway.process import BlockingGateway
 from tests.server.by_alias import further_calls
 from tests.server.by_alias.memos import COPY, MEMO, Memos, Outcome, definition
 from tests.server.cluster_reads.stale_replicas import embed
@@ -20,7 +21,6 @@ from weaviate.connect import Deadline
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 from weaviate.exceptions import ClassNotFoundError, UnexpectedStatusCodeException
-from weaviate.gateway import Gateway
 
 pytestmark = [
     pytest.mark.since("1.32", usually=["1.37", "1.39"]),
@@ -61,7 +61,7 @@ def behind_gateway(url, transport, back_end):
     """A client that sends GraphQL to a gateway. It needs its workarounds only if the gateway passes that on."""
     config = weaviate.Config(query_api="graphql", repairs="DISABLE_GRAPHQL" not in back_end.env)
     with (
-        serving(Gateway(url, transport).respond) as gateway,
+        serving(BlockingGateway(url, transport).respond) as gateway,
         weaviate.Client(gateway, additional_config=config) as client,
     ):
         yield client
