@@ -77,9 +77,9 @@ class SilenceCheck:
             else:
                 found |= yield from self._look_up_references(rest)
         missing = {item: reason for item, reason in doubts.items() if not found[item]}
-        if not self._sizer.missed_lookups and False not in found.values():
-            # No lookup has shown a missing item. The server may be a user's mock, which invents errors and does not
-            # answer lookups. So trust its results, unless the error is known to come from the storage.
+        has_missed_any = self._sizer.missed_lookups or False in found.values()
+        if not (self._connect(self._end).repairs or has_missed_any):
+            # Without workarounds, the server's results count as in v3, unless its error may come from the storage.
             of_storage = set(filter(is_of_storage, set(missing.values())))
             missing = {item: reason for item, reason in missing.items() if reason in of_storage}
         for item in missing:

@@ -142,7 +142,7 @@ class _LaterModules:
         return is_for_each and len(_additional(query)) == 1 and query.arguments.keys().isdisjoint({"group", "groupBy"})
 
     def has_uuids(self, rows: Rows) -> bool:
-        """Return True if all rows have the uuid that `search` selects. A mock with a fixed answer may omit the uuid."""
+        """Return True if all rows have the uuid that `search` selects."""
         return all(OWN_UUID.key in section(row, self._additional.key) for row in rows)
 
     def query_for(self, rows: Rows) -> ClassRequest:
