@@ -4,25 +4,24 @@ import asyncio
 from unittest.mock import MagicMock, create_autospec
 
 import httpx
-import httpx2
 import pytest
 import respx
+import vcr
 
 import weaviate
-from tests.support.cassettes import imported_vcr  # noqa: F401 - a fixture
 from tests.support.loopback import Loopback, respond
 from tests.support.paths import ROOT
 
 pytestmark = [pytest.mark.large_package, pytest.mark.each_commit]
 
+GUIDE = (ROOT / "docs" / "guides" / "testing.md").read_text("utf-8").splitlines()
 KEY = weaviate.AuthApiKey("key")
 REAL, MOCKED = {"hostname": "real"}, {"hostname": "mocked"}
 
 
 def advised(tool, column):
-    lines = (ROOT / "docs" / "guides" / "testing.md").read_text("utf-8").splitlines()
-    (row,) = [line for line in lines if line.startswith(f"| {tool} |")]
-    return eval(row.split("|")[column].strip(" `"), {"httpx": httpx, "httpx2": httpx2})
+    (row,) = [line for line in GUIDE if line.startswith(f"| {tool} |")]
+    return eval(row.split("|")[column].strip(" `"), {"httpx": httpx})
 
 
 def get_meta_blocking(url, tool=None):
@@ -55,16 +54,17 @@ def test_a_mock_with_a_spec_has_the_methods_that_an_autospec_lacks():
     assert not hasattr(create_autospec(weaviate.Client).query, "get")
 
 
-def test_vcrpy(vcr, get_meta, server, tmp_path):
-    cassette = tmp_path / "meta.yaml"
-    with vcr.use_cassette(cassette, filter_headers=["authorization"]):
-        get_meta(server.url, "vcrpy")
+def test_vcrpy(get_meta, server, tmp_path, monkeypatch):
+    (line,) = [line for line in GUIDE if line.startswith("with vcr.")]
+    use_cassette = line.removeprefix("with ").removesuffix(":")
+    monkeypatch.chdir(tmp_path)
+    with eval(use_cassette, {"vcr": vcr}):
+        get_meta(server.url)
     server.behaviours = [respond(b'{"hostname": "changed"}')]
 
-    with vcr.use_cassette(cassette, record_mode="none"):
-        assert get_meta(server.url, "vcrpy") == REAL
-        assert get_meta(server.url) == {"hostname": "changed"}
-    assert "Bearer" not in cassette.read_text("utf-8")
+    with eval(use_cassette, {"vcr": vcr}):
+        assert get_meta(server.url) == REAL
+    assert "Bearer" not in (tmp_path / "search.yaml").read_text("utf-8")
 
 
 def test_respx(get_meta, server):
