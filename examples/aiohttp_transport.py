@@ -19,8 +19,6 @@ from weaviate.local import serve
 
 
 class AiohttpTransport:
-    only_forwards = True  # it is no mock, so queries may use the faster message API
-
     def __init__(self, url: str) -> None:
         self.url = url
         self.session: aiohttp.ClientSession | None = None

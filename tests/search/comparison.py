@@ -61,7 +61,6 @@ class RecordingTransport:
 
     inner: HttpTransport
     exchanges: list[Any] = field(default_factory=list)
-    only_forwards = False  # `answer_recorded` expects no lookups among the messages
 
     def send(self, request: Request, deadline: Deadline) -> Response:
         response = self.inner.send(request, deadline)

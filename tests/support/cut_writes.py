@@ -113,8 +113,6 @@ class DamagedIndex(DisguisedLocalMode):
     * `reindexed`: the uuid of each stored object that a batch has given another vector.
     """
 
-    only_forwards = True
-
     def __init__(self, definition=NOTES, **options):
         super().__init__(**options)
         self.gaps, self.unlinked, self.shore, self.island = set(), set(), set(), []

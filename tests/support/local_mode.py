@@ -35,7 +35,7 @@ class Reopening:
         with self._lock:
             self._current = self._current or self._open()
             answer = self._current.send(request, deadline)
-            if request.method != "GET" and not request.target.startswith("/v1/graphql"):
+            if request.method != "GET" and not request.target.endswith(("/graphql", "/Aggregate", "/Search")):
                 self._close()
             return answer
 

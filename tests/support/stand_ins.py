@@ -117,9 +117,7 @@ def disguised(response: Response) -> Response:
 
 
 class DisguisedLocalMode(ScriptedLocalMode):
-    """Local mode that a client takes for a real server, and not for a mock. It does not merge shards by uuid."""
-
-    only_forwards = True
+    """Local mode that a client takes for a real server. It does not merge shards by uuid."""
 
     def script(self, request: Request, send: Callable[[Request], Response]) -> Response:
         return disguised(send(request))
@@ -130,8 +128,6 @@ class DisguisedLocalMode(ScriptedLocalMode):
 
 class AsyncTransport:
     """A blocking transport for an asyncio client."""
-
-    only_forwards = True
 
     def __init__(self, transport: Transport) -> None:
         self._transport = transport

@@ -15,8 +15,6 @@ pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarnin
 class Node(ClusterNode):
     """A node with the two notes of the table, which a third replica has missed."""
 
-    only_forwards = True
-
     def __init__(self, version):
         super().__init__(production_schema=True, vectorizer=lambda texts: list(map(embedding, texts)))
         properties = typed(title="text", number="int", next=CLASS)

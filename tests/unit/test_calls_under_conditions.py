@@ -312,7 +312,6 @@ def connected(node, conditions, level, *, is_asyncio):
     config = weaviate.Config(vectors="numpy" if "numpy" in conditions else "list")
     connect, transport = (blocking_client, AsyncTransport(node)) if is_asyncio else (weaviate.Client, node)
     with connect(url=URL, transport=transport, additional_config=config) as client:
-        client._connection.apis.prefers_messages = True  # as it does over a network
         typed = NoteOfTenant if node.tenant else Note
         name = ALIAS if "alias" in conditions else typed if "typed" in conditions else CLASS
         vector = np.array(VECTOR, np.float32) if "numpy" in conditions else None

@@ -15,7 +15,6 @@ from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateTimeoutEr
 class NodeWithLostLeader(NodeWithFaults):
     """Lets the time pass that a client waits for a request that needs the leader, or all replicas."""
 
-    only_forwards = True
     is_leader_lost = True
 
     def __init__(self, clock, conditions, *, has_replicas):
@@ -52,7 +51,6 @@ def connect(request, clock):
         manager = create(url=URL, transport=transport, additional_config=weaviate.Config(retry=None, **settings))
         clients.append(manager)
         client = manager.__enter__()
-        client._connection.apis.prefers_messages = True  # as it does over a network
         return client.with_options(tenant=node.tenant), node
 
     yield connect

@@ -35,8 +35,6 @@ FAILURES = [server_error, refusal]
 class EventTransport:
     """Calls `events[position]` before that request. If it returns a response, the request is not sent."""
 
-    only_forwards = True
-
     def __init__(self, transport):
         self.transport = transport
         self.requests = []

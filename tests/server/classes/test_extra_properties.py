@@ -128,7 +128,6 @@ def stored(client, chunks, number=1, **options):
     return client.data_object.get_by_id(uid(number), class_name=chunks, **options)
 
 
-@pytest.mark.not_for("reopened", reason="its transport counts as a mock, so no query reads large ints again")
 def test_each_query_returns_what_get_by_id_does(reader, filled, name):
     clauses = [
         lambda query: query,

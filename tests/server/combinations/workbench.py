@@ -31,8 +31,6 @@ on_real_servers = pytest.mark.parametrize(
 class Wire:
     """A transport that keeps its requests. It calls `during_write` once, while the next write is in flight."""
 
-    only_forwards = True
-
     def __init__(self, transport):
         self.transport = transport
         self.requests = []

@@ -2,11 +2,13 @@
 
 import warnings
 
+import httpx
 import pytest
 
 import weaviate
 from tests.support.definitions import prop, rows_in, uid
 from tests.support.filtered_writes import all_of, any_of, negated, where
+from tests.support.loopback import Loopback, respond
 from tests.support.stand_ins import URL, ScriptedLocalMode
 from weaviate._core.arguments import release_numbers
 from weaviate.local import ProductionWarning
@@ -121,6 +123,27 @@ def test_a_clean_up_changes_no_linked_object(client, chunks, given):
 
     assert uid(NUMBERS["never linked"]) in marked - left
     assert with_counts({1, 2}) <= left - marked
+
+
+@pytest.mark.since("1.33")
+@pytest.mark.not_for("memory", reason="it has no URL")
+def test_a_delete_behind_a_proxy_without_the_header_date_spares_linked_objects(client, chunks, weaviate_url):
+    def forward(exchange):
+        method, target, _ = exchange.line.split()
+        sent = upstream.request(method, target, content=exchange.body, headers=exchange.headers)
+        kept = [f"{name}: {value}" for name, value in sent.headers.items() if name.startswith(("content-type", "grpc"))]
+        return respond(sent.content, sent.status_code, kept)(exchange)
+
+    with (
+        httpx.Client(base_url=weaviate_url, trust_env=False, timeout=60) as upstream,
+        Loopback(forward) as proxy,
+        weaviate.Client(proxy.url) as behind,
+    ):
+        behind.batch.delete_objects(chunks, IS_NULL)
+    left = {each["id"] for each in client.data_object.iterate(chunks)}
+
+    assert uid(NUMBERS["never linked"]) not in left
+    assert with_counts({1, 2}) <= left
 
 
 @pytest.mark.parametrize(

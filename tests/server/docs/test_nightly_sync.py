@@ -79,8 +79,6 @@ class Model:
 class Link:
     """A transport that passes on only the first writes. The server sees the same of a process that is killed."""
 
-    only_forwards = True
-
     def __init__(self, transport, writes):
         self.transport, self.writes, self.counter = transport, writes, count()
 

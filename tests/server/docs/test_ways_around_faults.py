@@ -157,7 +157,6 @@ def test_nested_objects_keep_their_fields_if_none_is_named_beacon(client, make_c
 class Proxy(httpx2.HTTPTransport):
     """Can block the requests for class definitions. `has_shard_error` is True once a shard has lacked a null index."""
 
-    only_forwards = True
     has_shard_error = False
 
     def __init__(self, *, blocks_schema):

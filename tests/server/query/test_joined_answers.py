@@ -18,8 +18,6 @@ pytestmark = pytest.mark.since("1.35", usually=["1.37", "1.39"])
 class WatchedTransport(httpx2.HTTPTransport):
     """Calls `before` with each request. If that returns a response, the request is not sent."""
 
-    only_forwards = True
-
     def __init__(self, before):
         super().__init__()
         self.before = before

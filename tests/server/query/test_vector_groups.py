@@ -57,7 +57,6 @@ def test_a_nested_object_that_only_the_hits_select_has_its_value(connect, make_c
 
 
 class CountingTransport(httpx2.HTTPTransport):
-    only_forwards = True
     requests = 0
 
     def handle_request(self, request):

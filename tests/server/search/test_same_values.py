@@ -8,7 +8,7 @@ import weaviate
 from tests.support.definitions import prop, rows
 from tests.support.stand_ins import URL, Server
 
-pytestmark = [pytest.mark.since("1.38"), pytest.mark.not_for("reopened", reason="its transport may be a mock")]
+pytestmark = pytest.mark.since("1.38")
 MILLISECONDS = 1_700_000_000_000
 SIZE = {"name": "size", "dataType": ["object"], "nestedProperties": [prop("bytes", "int")]}
 
@@ -45,17 +45,14 @@ def test_queries_that_only_messages_accept_are_answered(client, name):
     assert rows(near) == [{"_additional": {"certainty": None, "distance": 0.25}}]
 
 
-@pytest.mark.not_for("memory", "file", reason="it has no URL")
-def test_only_a_transport_that_may_be_a_mock_gets_graphql(weaviate_url, back_end, name):
+@pytest.mark.not_for("memory", "file", "reopened", reason="it has no URL")
+def test_a_transport_of_the_user_does_not_choose_the_api(weaviate_url, name):
     class Spy(httpx2.HTTPTransport):
         """A subclass, as tests write them to watch requests."""
 
-    def time_by(transport):
+    for transport in httpx2.HTTPTransport(), Spy():
         with weaviate.Client(weaviate_url, transport=transport) as client:
-            return rows(client.query.get(name, ["at"]))[0]["at"]
-
-    assert time_by(httpx2.HTTPTransport()) == MILLISECONDS
-    assert time_by(Spy()) == (MILLISECONDS if "DISABLE_GRAPHQL" in back_end.env else None)
+            assert rows(client.query.get(name, ["times"])) == [{"times": [1, MILLISECONDS]}]
 
 
 def test_local_mode_keeps_the_order_of_the_selection():

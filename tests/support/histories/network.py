@@ -38,8 +38,6 @@ class Network:
     A request that times out was stored at once, or never is. With `may_be_late`, most of them land up to 30 s later.
     """
 
-    only_forwards = True
-
     def __init__(self, server, time, history, *, may_be_late):
         self.landings = []
         self.held = []
@@ -116,8 +114,6 @@ class Network:
 
 class BlockingNetwork:
     """A network as the transport of blocking clients."""
-
-    only_forwards = True
 
     def __init__(self, network):
         self._network = network

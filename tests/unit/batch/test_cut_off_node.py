@@ -15,14 +15,12 @@ REST, MESSAGE = "DELETE /batch/objects", "BatchDelete"
 class Node(NodeWithFaults):
     """Answers messages from its own replica, even without a leader. `readiness` is the status of that check."""
 
-    only_forwards = True
     has_leader = True
     readiness = 200
 
     def __init__(self, *, has_replicas=True):
         super().__init__(set(), has_replicas=has_replicas, restarts_at=0)
         self.client = weaviate.Client(URL, transport=self, additional_config=weaviate.Config(retry=None))
-        self.client._connection.apis.prefers_messages = True  # as it does over a network
         self.begin(set())
 
     def outage(self, asked):

@@ -17,13 +17,10 @@ REST, MESSAGE = "DELETE /batch/objects", "BatchDelete"
 class Node(NodeWithFaults):
     """`respond(asked, response)` may replace the response to a deletion. `settings` adds to the class."""
 
-    only_forwards = True
-
     def __init__(self, *conditions, respond=lambda _asked, response: response, settings=None, **config):
         super().__init__(set(conditions), has_replicas=False, restarts_at=0)
         self._respond, self._settings = respond, settings or {}
         client = weaviate.Client(URL, transport=self, additional_config=weaviate.Config(retry=None, **config))
-        client._connection.apis.prefers_messages = True  # as it does over a network
         self.client = client.with_options(tenant=self.tenant)
         self.begin(set(conditions))
 

@@ -276,7 +276,7 @@ def test_once_a_reference_was_missing_an_unknown_error_leaves_unchecked_referenc
     assert batch.failed_references[-1].stored is None
 
 
-def test_a_shard_s_refusal_shows_that_the_server_is_no_mock():
+def test_an_unknown_error_beside_a_shard_s_refusal_leaves_unchecked_objects_in_doubt():
     errors = {IDS[0]: READ_ONLY, IDS[2]: "a wording of a later version"}
     server = Shards(may_read=False)
 

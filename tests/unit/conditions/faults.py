@@ -52,7 +52,6 @@ DRAFT = "Draft"
 class NodeWithFaults(ClusterNode):
     """The node has no faults but a stale replica until `begin` is called."""
 
-    only_forwards = True
     leaves_at = None
     """The number of the call's request before which the shard of the first object goes away."""
 

@@ -1,22 +1,20 @@
-"""A vcrpy cassette plays although it lacks the checks for lost shards and for named vectors."""
+"""vcrpy records the requests of a default client, and plays them again without the server."""
 
 from contextlib import contextmanager
 from uuid import UUID
 
-import httpx2
-import pydantic
 import pytest
+import vcr
 
 import weaviate
 from tests.support.blocking_facade import blocking_client
-from tests.support.cassettes import imported_vcr  # noqa: F401 - a fixture
 from tests.support.definitions import typed
 from tests.support.stand_ins import DisguisedLocalMode, answer, serving
-from weaviate._core.server_faults import Fault
 from weaviate.connect import Deadline
 
 pytestmark = pytest.mark.large_package
 
+MATCH_ON = ["method", "uri", "body"]
 TIDES = {"path": ["title"], "operator": "Equal", "valueText": "Tides"}
 ROWS = [{"id": str(UUID(int=number)), "title": "Waves" if number % 50 else "Tides"} for number in range(1, 121)]
 JOBS = {
@@ -25,6 +23,7 @@ JOBS = {
     "get": lambda client: client.data_object.get(class_name="Note", with_vector=True),
     "export": lambda client: client.data_object.export("Note", vectors=True, parallel=1).to_dicts(),
     "update": lambda client: client.batch.update_objects("Note", {"title": "Gulls"}, where=TIDES, parallel=1).updated,
+    "delete": lambda client: client.data_object.delete(UUID(int=1), "Note"),
     "delete all": lambda client: client.batch.delete_objects("Note", TIDES, all=True)["results"],
     "delete exact": lambda client: client.batch.delete_objects("Note", TIDES, exact=True)["results"],
     "skip": lambda client: client.batch.import_objects([{"id": UUID(int=999)}], "Note", if_exists="skip").stored,
@@ -32,32 +31,21 @@ JOBS = {
 
 
 @contextmanager
-def server_with_notes(version, shards):
-    """Serve notes that have no value for their named vector, so that they look like those of another node."""
+def server_with_notes(version="1.39.0"):
+    """Serve notes in three shards, without their named vector, so that jobs send their checks. Yield URL and server."""
     server = DisguisedLocalMode(answers={"/v1/meta": answer(200, {"version": version, "modules": {}})})
     near = weaviate.Client(":memory:", transport=server.local)
     vectors = {"body": {"vectorizer": {"none": {}}, "vectorIndexType": "flat"}}
-    settings = {"vectorConfig": vectors, "shardingConfig": {"desiredCount": shards}}
+    settings = {"vectorConfig": vectors, "shardingConfig": {"desiredCount": 3}}
     near.schema.create_class({"class": "Note", "properties": typed(title="text"), **settings})
     near.batch.import_objects(ROWS, "Note")
     with serving(lambda request: server.send(request, Deadline())) as url:
-        yield url
+        yield url, server
 
 
-@contextmanager
-def without_checks():
-    never = Fault("", first=((9,),))
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("weaviate._server.shard_check.SKIPPED_SHARDS", never)
-        patch.setattr("weaviate._server.listed_vectors.VECTORS_ON_OTHER_NODE", never)
-        yield
-
-
-def run(job, url, *, is_asyncio=False):
-    """Run a job, and then the calls whose recorded responses a check could have used up."""
-    connect = blocking_client if is_asyncio else weaviate.Client
-    transport = httpx2.AsyncHTTPTransport() if is_asyncio else httpx2.HTTPTransport()
-    with connect(url=url, transport=transport) as client:
+def run(job, url, connect=weaviate.Client):
+    """Run a job, and then the calls whose recorded responses its checks could have used up."""
+    with connect(url=url) as client:
         return [
             JOBS[job](client),
             client.schema.get("Note"),
@@ -66,71 +54,46 @@ def run(job, url, *, is_asyncio=False):
         ]
 
 
-@pytest.mark.parametrize("job", JOBS)
-@pytest.mark.parametrize(("shards", "is_asyncio"), [(1, False), (3, False), (3, True)])
+@pytest.mark.parametrize(
+    "job", [pytest.param(job, marks=[pytest.mark.each_commit] * (job == "delete")) for job in JOBS]
+)
+@pytest.mark.parametrize("connect", [weaviate.Client, blocking_client], ids=["blocking", "asyncio"])
 @pytest.mark.parametrize("version", ["1.35.23", "1.39.0"])
-def test_a_cassette_without_the_checks_plays(job, shards, is_asyncio, version, vcr, tmp_path):
-    with server_with_notes(version, shards) as url, without_checks(), vcr.use_cassette(tmp_path / "old.yaml"):
-        recorded = run(job, url, is_asyncio=is_asyncio)
+def test_a_cassette_plays_without_the_server(job, connect, version, tmp_path):
+    with server_with_notes(version) as (url, server):
+        with vcr.use_cassette(tmp_path / "job.yaml"):
+            recorded = run(job, url, connect)
+        server.requests.clear()
 
-    with vcr.use_cassette(tmp_path / "old.yaml") as cassette:
-        assert run(job, url, is_asyncio=is_asyncio) == recorded
-        assert cassette.all_played
+        with vcr.use_cassette(tmp_path / "job.yaml", record_mode="none") as cassette:
+            played = run(job, url, connect)
 
-
-def test_a_cassette_without_the_look_up_for_erased_values_plays(vcr, tmp_path):
-    path = tmp_path / "notes.csv"
-    path.write_text(f"id,title\n{UUID(int=1)},Gulls\n")
-
-    def load(url, *, repairs):
-        with weaviate.Client(url, transport=ForwardingTransport()) as client:
-            return client.with_options(repairs=repairs).batch.import_objects(path, "Note").stored
-
-    class ForwardingTransport(httpx2.HTTPTransport):
-        only_forwards = True
-
-    with server_with_notes("1.37.14", 1) as url, vcr.use_cassette(tmp_path / "old.yaml"):
-        load(url, repairs=False)
-
-    with vcr.use_cassette(tmp_path / "old.yaml") as cassette:
-        assert load(url, repairs=True) == 1
-        assert cassette.all_played
+    assert (played, cassette.all_played, server.requests) == (recorded, True, [])
 
 
-def test_a_cassette_without_the_look_up_for_computed_fields_plays(vcr, tmp_path):
-    class Note(pydantic.BaseModel):
-        title: str
+def test_a_request_that_the_cassette_lacks_raises_and_is_not_sent(tmp_path):
+    with server_with_notes() as (url, server):
+        with vcr.use_cassette(tmp_path / "get.yaml"):
+            run("get", url)
+        server.requests.clear()
 
-        @pydantic.computed_field
-        def length(self) -> int:
-            return len(self.title)
+        with (
+            vcr.use_cassette(tmp_path / "get.yaml"),
+            pytest.raises(vcr.errors.CannotOverwriteExistingCassetteException),
+        ):
+            run("delete", url)
 
-    def update(url, note):
-        with weaviate.Client(url, transport=httpx2.HTTPTransport()) as client:
-            client.data_object.update(note, "Note", UUID(int=1))
-
-    with server_with_notes("1.39.0", 1) as url, vcr.use_cassette(tmp_path / "old.yaml"):
-        update(url, {"title": "Gulls"})
-
-    with vcr.use_cassette(tmp_path / "old.yaml") as cassette:
-        update(url, Note(title="Gulls"))
-        assert cassette.all_played
+    assert server.requests == []
 
 
-@pytest.mark.each_commit
-def test_a_new_cassette_has_the_checks(vcr, tmp_path):
-    with server_with_notes("1.35.23", 3) as url, vcr.use_cassette(tmp_path / "new.yaml") as cassette:
-        recorded = run("iterate", url)
+@pytest.mark.parametrize("version", ["1.35.23", "1.39.0"])
+def test_matching_on_the_body_gives_each_query_its_own_rows(version, tmp_path):
+    def titles(url, *words):
+        with vcr.use_cassette(tmp_path / "queries.yaml", match_on=MATCH_ON), weaviate.Client(url) as client:
+            queries = [client.query.get("Note", ["title"]).with_where(TIDES | {"valueText": word}) for word in words]
+            return [query.do()["data"]["Get"]["Note"][0]["title"] for query in queries]
 
-    checks = {request.path for request in cassette.requests if ("check", "true") in request.query}
-    assert checks == {"/v1/schema/Note", "/v1/schema/Note/shards", "/v1/graphql"}
-    with vcr.use_cassette(tmp_path / "new.yaml"):
-        assert run("iterate", url) == recorded
+    with server_with_notes(version) as (url, _):
+        titles(url, "Tides", "Waves")
 
-
-def test_a_job_whose_own_request_is_not_recorded_still_raises(vcr, tmp_path):
-    with server_with_notes("1.39.0", 3) as url, vcr.use_cassette(tmp_path / "other.yaml"):
-        run("skip", url)
-
-    with vcr.use_cassette(tmp_path / "other.yaml"), pytest.raises(vcr.errors.CannotOverwriteExistingCassetteException):
-        run("iterate", url)
+    assert titles(url, "Waves", "Tides") == ["Waves", "Tides"]

@@ -210,11 +210,8 @@ def test_a_transport_of_the_user_gets_compressed_responses_only_if_the_program_a
     assert asked == [None, "gzip"]
 
 
-def test_a_class_of_the_user_that_forwards_requests_gets_the_user_agent():
-    class Forwarding(ScriptedTransport):
-        only_forwards = True
-
-    transport = Forwarding([answer(200, {})])
+def test_a_class_of_the_user_gets_the_user_agent():
+    transport = ScriptedTransport([answer(200, {})])
 
     weaviate.Client(URL, weaviate.AuthApiKey("key"), transport=transport)
 
@@ -245,9 +242,8 @@ def test_arguments_that_the_transport_replaces_get_a_warning(connect):
         connect(server.url, proxies=server.url, trust_env=True, verify=False, cert="a.pem", additional_config=config)
 
 
-def test_a_mock_takes_the_network_arguments_of_production_without_a_warning(library, recwarn):
+def test_a_mock_gets_the_warning_of_any_other_transport(library):
     mock = library.MockTransport(lambda _: library.Response(200, json={}))
 
-    weaviate.Client(URL, weaviate.AuthApiKey("key"), verify="ca.pem", transport=mock)
-
-    assert recwarn.list == []
+    with pytest.warns(UserWarning, match="that transport= sends: verify"):
+        weaviate.Client(URL, weaviate.AuthApiKey("key"), verify="ca.pem", transport=mock)

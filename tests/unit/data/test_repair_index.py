@@ -14,7 +14,6 @@ from tests.support.cut_writes import NOTES, DamagedIndex, note_rows, refusing, s
 from tests.support.definitions import prop, stored, uid
 from tests.support.stand_ins import URL, AsyncTransport, Clock, answer, connection_over
 from weaviate.config import Retry
-from weaviate.connect.peer import Peer
 from weaviate.connect.transport import connection_error
 from weaviate.exceptions import ClassNotFoundError, WeaviateBaseError
 from weaviate.schema import Schema
@@ -128,7 +127,6 @@ def test_a_repair_ends_with_a_flush_and_a_healthy_class_gets_none():
     server = damaged(39)
     connection = connection_over(server)
     connection.server_version, connection.apis.choice = "1.39.0", "graphql"
-    connection.apis.peer = Peer("forwarding", "server", has_version=True)
 
     for _ in range(2):
         Schema(connection).repair_index("Note")

@@ -1,13 +1,12 @@
 """An update of a complete pydantic model writes the computed fields for which its class has a place."""
 
-import httpx
 import pytest
 from pydantic import BaseModel, ConfigDict, computed_field, create_model
 from pydantic.alias_generators import to_camel
 
 import weaviate
 from tests.support.definitions import stored, typed, uid
-from tests.support.stand_ins import URL, ScriptedLocalMode, answer, client_of
+from tests.support.stand_ins import URL, ScriptedLocalMode, answer
 from tests.support.tools import generated_module
 
 KEY = uid(1)
@@ -167,14 +166,6 @@ def test_an_upsert_that_creates_the_class_updates_its_own_objects(books):
     books.client.batch.update_objects("Lamp", lamps, upsert=True)
 
     assert stored(books.client, "Lamp") == {KEY: GREEN}
-
-
-def test_a_mock_gets_only_the_update():
-    client, server = client_of(httpx.Response(204))
-
-    client.data_object.update(Lamp(**FIELDS), "Lamp", KEY)
-
-    assert [request.method for request in server.requests] == ["PATCH"]
 
 
 class LampOnShelf(PlainLamp):

@@ -201,13 +201,9 @@ def test_a_failed_look_up_is_not_retried_and_fails_no_import(client, server, cap
     assert (result.stored, count_look_ups(server), losses(caplog)) == (len(ROWS), 1, [])
 
 
-@pytest.mark.parametrize(("is_mock", "repairs"), [(True, True), (False, False)])
-def test_a_mock_and_a_client_without_repairs_get_no_look_up(is_mock, repairs):
-    class Server(DisguisedLocalMode):
-        only_forwards = not is_mock
-
-    server = Server()
-    with server.client(repairs=repairs) as client:
+def test_a_client_without_repairs_sends_no_look_up():
+    server = DisguisedLocalMode()
+    with server.client(repairs=False) as client:
         result = fill(client).batch.import_objects(pd.DataFrame(ROWS), "Book")
 
     assert (result.stored, count_look_ups(server)) == (len(ROWS), 0)

@@ -87,8 +87,6 @@ def test_a_count_reads_the_whole_class_if_its_sample_shows_a_gap(monkeypatch):
 class OpeningShop(DisguisedLocalMode):
     """Shop 1 is inside the area, and shop 9 outside. Shop 2 opens inside just before the first delete or dry run."""
 
-    only_forwards = True
-
     def __init__(self, version):
         super().__init__()
         self.version = version

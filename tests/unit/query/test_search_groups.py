@@ -28,13 +28,6 @@ def counts(query):
     return [row["_additional"]["group"]["count"] for row in query.do()["data"]["Get"]["Chunk"]]
 
 
-def test_a_mock_that_returns_groups_gets_no_other_request():
-    client, server = client_of(reply({"_additional": {"group": {"count": 2}}}))
-
-    assert counts(grouped(client, "page")) == [2]
-    assert server.bodies == [{"query": grouped(client, "page").build()}]
-
-
 def test_an_answer_without_groups_is_followed_by_a_search_that_the_client_groups():
     results = ({"page": page, "_additional": {"id": uid(n)}} for n, page in enumerate([4, None, 7, 4, 9, 4]))
     client, _ = client_of(reply(), CHUNK, reply(*results))

@@ -5,7 +5,6 @@ tests/server/query/test_known_faults.py shows these bugs on real servers. Here, 
 
 import re
 import warnings
-from email.utils import formatdate
 
 import pytest
 
@@ -21,7 +20,7 @@ pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarnin
 
 
 def on_version(version, *notes, **options):
-    meta = answer(200, {"version": version}, date=formatdate(usegmt=True))  # a mock would send no date
+    meta = answer(200, {"version": version})
     return WrongIndexes(*notes, answers={"/v1/meta": meta}, **options)
 
 
@@ -143,13 +142,6 @@ def test_only_an_old_server_lists_the_matches(version, number):
 
     assert notes.delete(NOT_THREE) == [1]
     assert [b"sort" in each.content for each in searches(notes)] == [True] * number  # see `LookUps.all_rows`
-
-
-def test_a_mock_of_an_old_server_gets_no_search():
-    notes = WrongIndexes(*LENGTHS[:2], answers={"/v1/meta": answer(200, {"version": "1.32.0"})})
-
-    assert notes.delete(NOT_THREE) == [1]
-    assert not searches(notes)
 
 
 def test_the_server_reports_an_unknown_property():

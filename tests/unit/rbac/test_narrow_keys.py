@@ -9,16 +9,12 @@ from weaviate.classes import Model, Verifier
 from weaviate.exceptions import QueryValueError, UnexpectedStatusCodeException
 
 
-class Forwarding(ScriptedLocalMode):
-    only_forwards = True
-
-
 def test_validation_follows_aliases_that_the_key_may_not_list():
     def is_list(request):
         return (request.method, request.target) == ("GET", "/v1/aliases")
 
     hidden = answer(200, {"aliases": []})
-    server = Forwarding(lambda request, send: hidden if is_list(request) else send(request))
+    server = ScriptedLocalMode(lambda request, send: hidden if is_list(request) else send(request))
     client = weaviate.Client(":memory:", transport=server, additional_config=weaviate.Config(validation="schema"))
     for name in "Book", "Poem":
         client.schema.create_class({"class": f"{name}V1", "properties": [{"name": "title", "dataType": ["text"]}]})
@@ -38,7 +34,7 @@ def test_verify_says_if_the_key_may_not_read_a_class(status, remark):
     class Book(Model):
         __collection__ = "Book"
 
-    server = Forwarding(answers={"/v1/schema/Book": answer(status)})
+    server = ScriptedLocalMode(answers={"/v1/schema/Book": answer(status)})
 
     assert Verifier(Book)(weaviate.Client(":memory:", transport=server)) == [f"Book is not on the server{remark}"]
 

@@ -1,12 +1,9 @@
 """`delete_class` holds back its request only if the server lists a class with that name in another case."""
 
-import httpx2
 import pytest
-
-import weaviate
 from tests.support.cassettes import imported_vcr  # noqa: F401 - a fixture
-from tests.support.stand_ins import DisguisedLocalMode, answer, disguised, serving
-from weaviate.connect import Deadline
+
+from tests.support.stand_ins import DisguisedLocalMode, answer, disguised
 
 
 def with_faq(version="1.39.0", **settings):
@@ -83,18 +80,3 @@ def test_no_lookup(settings):
     client.schema.delete_class("FAQ")
 
     assert (sent(server, "GET"), sent(server, "DELETE")) == ([], ["/v1/schema/FAQ"])
-
-
-@pytest.mark.large_package
-def test_a_cassette_without_the_lookup_plays(vcr, tmp_path):
-    _, server = with_faq()
-    with serving(lambda request: server.send(request, Deadline())) as url:
-        for repairs in (False, True):
-            with (
-                vcr.use_cassette(str(tmp_path / "delete.yaml")) as cassette,
-                weaviate.Client(url, transport=httpx2.HTTPTransport()) as client,
-            ):
-                client.with_options(repairs=repairs).schema.delete_class("Faq")
-                assert not client.schema.exists("Faq")
-
-    assert cassette.all_played
