@@ -37,6 +37,8 @@ if TYPE_CHECKING:
 URL = "http://weaviate.test"
 UUID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 META = {"version": "1.39.0", "hostname": "http://[::]:8080", "modules": {}}
+NO_MESSAGES = weaviate.Config(query_api="graphql")
+"""The settings for a script that reads or answers JSON."""
 
 
 class Clock:
@@ -155,6 +157,15 @@ def answer(status: int = 200, body: Any = None, **headers: str) -> Response:
     return Response(status, {name.replace("_", "-"): value for name, value in headers.items()}, content)
 
 
+def no_matches(request: Request) -> Response:
+    """The response to the dry run of a delete by which a job flushes the vector index."""
+    body = json.loads(request.content or b"")
+    assert body["dryRun"]
+    return answer(
+        200, body | {"results": {"failed": 0, "limit": 10000, "matches": 0, "objects": None, "successful": 0}}
+    )
+
+
 def connection_over(
     transport: Any,
     *,
@@ -217,14 +228,16 @@ def client_of(*answers: httpx.Response | BaseException, **arguments: Any) -> tup
 
 
 def client_by(handle: Callable[[httpx.Request], httpx.Response], **arguments: Any) -> tuple[weaviate.Client, Server]:
-    """A client and its server, which answers as the function does. There are no retries."""
+    """A client and its server, which answers as the function does. There are no retries.
+
+    The function gets REST and GraphQL, unless `additional_config` asks for search messages.
+    """
     server = Server(handle)
-    client = weaviate.Client(
-        URL,
-        startup_period=None,
-        transport=httpx.MockTransport(server),
-        **{"additional_config": weaviate.Config(retry=None)} | arguments,
-    )
+    config = arguments.pop("additional_config", weaviate.Config(retry=None))
+    if config.query_api == "auto":
+        config = replace(config, query_api="graphql")
+    transport = httpx.MockTransport(server)
+    client = weaviate.Client(URL, startup_period=None, transport=transport, additional_config=config, **arguments)
     return client, server
 
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qs, urlsplit
 
 from tests.support.messages import reply_with
-from tests.support.stand_ins import URL, Clock, connection_over
+from tests.support.stand_ins import URL, Clock, connection_over, no_matches
 from weaviate.aio.batch import AsyncBatch
 from weaviate.batch import Batch
 from weaviate.batch.payloads import item_of
@@ -83,6 +83,8 @@ class FaultServer:
         self.lines.append(f"{request.method} {request.target}")
         if parts.path.startswith("/v1/grpc-web/"):
             return self._message(parts.path.rpartition("/")[2], request.content or b"")
+        if request.method == "DELETE":
+            return no_matches(request)
         if parts.path.startswith("/v1/batch/"):
             body = json.loads(request.content or b"")
             return self._batch(body["objects"] if isinstance(body, dict) else body, len(request.content or b""))

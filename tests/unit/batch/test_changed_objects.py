@@ -6,7 +6,7 @@ import pytest
 
 import weaviate
 from tests.support.definitions import ONE, THREE, TWO, prop, stored, uid
-from tests.support.stand_ins import META, URL, ScriptedLocalMode, answer
+from tests.support.stand_ins import META, NO_MESSAGES, URL, ScriptedLocalMode, answer
 from tests.unit.batch.fault_server import batch_on
 from weaviate.exceptions import UnexpectedStatusCodeException
 
@@ -22,7 +22,7 @@ def server():
 
 @pytest.fixture
 def client(server):
-    with weaviate.Client(URL, transport=server) as client:
+    with weaviate.Client(URL, transport=server, additional_config=NO_MESSAGES) as client:
         yield client
 
 

@@ -11,7 +11,7 @@ from tests.support.loopback import Loopback, respond
 
 def storing(before_each):
     def answer(exchange):
-        if "/batch/objects" not in exchange.line:
+        if not exchange.line.startswith("POST /v1/batch/objects"):
             return respond(b'{"version": "1.30.0", "class": "Note", "properties": []}')(exchange)
         objects = orjson.loads(exchange.body)["objects"]
         if before_each([item["properties"]["number"] for item in objects]) is False:

@@ -7,7 +7,7 @@ from itertools import count
 import pytest
 
 import weaviate
-from tests.support.stand_ins import URL, ScriptedLocalMode, answer
+from tests.support.stand_ins import NO_MESSAGES, URL, ScriptedLocalMode, answer
 from weaviate.util import generate_uuid5
 
 PAPER = {"class": "Paper", "vectorizer": "none", "properties": [{"name": "cites", "dataType": ["Paper"]}]}
@@ -28,7 +28,9 @@ def test_a_list_that_fills_several_requests_keeps_its_order_with_several_workers
         is_overtaken.set()
         return response
 
-    with weaviate.Client(URL, transport=ScriptedLocalMode(delay_the_first_references), startup_period=None) as client:
+    with weaviate.Client(
+        URL, transport=ScriptedLocalMode(delay_the_first_references), additional_config=NO_MESSAGES
+    ) as client:
         client.schema.create_class(PAPER)
         client.batch.configure(batch_size=2, dynamic=False, num_workers=3, callback=None)
         result = client.batch.import_objects(rows, "Paper")
@@ -44,7 +46,7 @@ def test_a_request_ends_between_two_lists_so_that_workers_need_not_wait_for_each
     rows = [{"id": uuid, "cites": cites} for uuid in uuids[:4]] + [{"id": uuid} for uuid in uuids[4:]]
     server = ScriptedLocalMode(lambda request, send: send(request))
 
-    with weaviate.Client(URL, transport=server, startup_period=None) as client:
+    with weaviate.Client(URL, transport=server, additional_config=NO_MESSAGES) as client:
         client.schema.create_class(PAPER)
         client.batch.configure(batch_size=4, dynamic=False, callback=None)
         client.batch.import_objects(rows, "Paper")
@@ -62,12 +64,14 @@ def test_rows_whose_references_were_checked_before_their_tenant_was_created_are_
     batches = count()
 
     def refuse_the_first_batch(request, send):
-        if "/batch/objects" not in request.target or next(batches):
+        if request.method != "POST" or "/batch/objects" not in request.target or next(batches):
             return send(request)
         result = {"status": "FAILED", "errors": {"error": [{"message": reason}]}}
         return answer(200, [item | {"result": result} for item in json.loads(request.content)["objects"]])
 
-    with weaviate.Client(URL, transport=ScriptedLocalMode(refuse_the_first_batch)) as client:
+    with weaviate.Client(
+        URL, transport=ScriptedLocalMode(refuse_the_first_batch), additional_config=NO_MESSAGES
+    ) as client:
         client.schema.create_class(PAPER | {"multiTenancyConfig": {"enabled": True}})
         client.schema.add_class_tenants("Paper", ["ada"])
         rows = [{"id": first, "cites": [second]}, {"id": second, "cites": [first]}]

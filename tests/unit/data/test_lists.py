@@ -130,6 +130,8 @@ def test_iterate_resumes_after_an_object(seen):
 
 def large_library(count, text="", refusal=None):
     def answer(request):
+        if request.url.path == "/v1/schema/Article":  # for the check that all shards answer
+            return httpx.Response(200, json={"class": "Article"})
         after, limit = request.url.params["after"], int(request.url.params["limit"])
         if refusal is not None and limit > 500:
             return refusal()
@@ -144,7 +146,7 @@ def page_sizes(count, batch_size="auto", **library_options):
     client, server = client_by(large_library(count, **library_options))
     found = ids(client.data_object.iterate("Article", batch_size=batch_size))
     assert found == [str(uuid.UUID(int=number)) for number in range(count)]
-    return [int(request.url.params["limit"]) for request in server.requests]
+    return [int(request.url.params["limit"]) for request in server.requests if request.url.path == "/v1/objects"]
 
 
 def test_pages_of_iterate_grow_unless_their_size_is_given():

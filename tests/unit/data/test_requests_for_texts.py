@@ -7,7 +7,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.support.stand_ins import URL, ScriptedLocalMode, client_by
+from tests.support.stand_ins import NO_MESSAGES, URL, ScriptedLocalMode, client_by
 from weaviate.local.server_settings import Settings
 
 A_PDF = {"path": ["source"], "operator": "Equal", "valueText": "a.pdf"}
@@ -35,7 +35,7 @@ def test_only_the_chosen_properties_are_transferred(options):
 
 
 def test_deletions_by_a_field_read_only_the_class_and_only_once():
-    client, exchanges = filled("field", ["a.pdf", "b.pdf"])
+    client, exchanges = filled("field", ["a.pdf", "b.pdf"], query_api="graphql")
 
     for _ in range(2):
         client.batch.delete_objects("File", A_PDF, dry_run=True)
@@ -45,7 +45,7 @@ def test_deletions_by_a_field_read_only_the_class_and_only_once():
 
 def test_each_request_of_a_repeated_deletion_reads_the_class_anew():
     recorder = ScriptedLocalMode(settings=Settings(maximum_results=2))
-    client = weaviate.Client(URL, transport=recorder)
+    client = weaviate.Client(URL, transport=recorder, additional_config=NO_MESSAGES)
     client.schema.create_class({"class": "File", "invertedIndexConfig": {"indexNullState": True}})
     client.batch.import_objects([{"source": "a.pdf", "page": number} for number in range(3)], "File")
     recorder.requests.clear()
@@ -83,11 +83,13 @@ def test_a_deletion_by_words_warns_once_and_deletes_as_in_v3():
     assert (len(caught), answer["results"]["successful"]) == (1, 3)
 
 
-@pytest.mark.parametrize("status", [200, 404, 500])
-def test_a_mock_that_knows_only_the_deletion_gets_no_warning(status):
+@pytest.mark.parametrize("status", [404, 500])
+def test_a_deletion_gets_no_warning_if_its_class_can_t_be_read(status):
+    deleted = {"results": {"matches": 1, "successful": 1}}
+
     def respond(request):
-        return httpx.Response(200, json={"results": {}}) if request.method == "DELETE" else httpx.Response(status)
+        return httpx.Response(200, json=deleted) if request.method == "DELETE" else httpx.Response(status)
 
     client, _ = client_by(respond)
 
-    assert client.batch.delete_objects("File", A_PDF) == {"results": {}}
+    assert client.batch.delete_objects("File", A_PDF) == deleted

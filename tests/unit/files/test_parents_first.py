@@ -8,7 +8,7 @@ import pytest
 import weaviate
 from tests.support.definitions import prop, uid
 from tests.support.expiring_classes import typed
-from tests.support.stand_ins import URL, ScriptedLocalMode
+from tests.support.stand_ins import NO_MESSAGES, URL, ScriptedLocalMode
 from tests.unit.files.inputs import FORMS, OBJECT_FORMS, written
 
 DEFINITION = {
@@ -191,12 +191,13 @@ def test_a_skipping_import_looks_up_a_chain_with_given_uuids_together():
 
 
 def batch_sizes(server):
-    return [len(json.loads(each.content)["objects"]) for each in server.requests if "/batch/objects" in each.target]
+    batches = [each for each in server.requests if each.method == "POST" and "/batch/objects" in each.target]
+    return [len(json.loads(each.content)["objects"]) for each in batches]
 
 
 def test_a_generator_sends_a_chain_that_exists_in_one_request():
     server = ScriptedLocalMode()
-    client = with_class(weaviate.Client(URL, transport=server))
+    client = with_class(weaviate.Client(URL, transport=server, additional_config=NO_MESSAGES))
     client.batch.import_objects(rows_of(CHAIN), Category)
     server.requests.clear()
 
@@ -207,7 +208,7 @@ def test_a_generator_sends_a_chain_that_exists_in_one_request():
 
 def test_repeated_rows_do_not_split_a_chain_that_exists():
     server = ScriptedLocalMode()
-    client = with_class(weaviate.Client(URL, transport=server))
+    client = with_class(weaviate.Client(URL, transport=server, additional_config=NO_MESSAGES))
     rows = rows_of(CHAIN)
     client.batch.import_objects(rows, Category)
     server.requests.clear()
@@ -238,7 +239,7 @@ def test_a_generator_extends_a_stored_chain(client):
 
 def test_a_generator_repeats_only_the_rows_that_came_too_early_and_only_once():
     server = ScriptedLocalMode()
-    client = with_class(weaviate.Client(URL, transport=server))
+    client = with_class(weaviate.Client(URL, transport=server, additional_config=NO_MESSAGES))
     rows = rows_of({uid(0): [], uid(1): [uid(0)], uid(2): [MISSING], uid(3): [uid(2)]})
 
     with pytest.warns(UserWarning, match="2 of 4 objects"):
@@ -249,7 +250,7 @@ def test_a_generator_repeats_only_the_rows_that_came_too_early_and_only_once():
 
 def test_a_generator_does_not_repeat_a_child_that_fails_for_another_reason():
     server = ScriptedLocalMode()
-    client = with_class(weaviate.Client(URL, transport=server))
+    client = with_class(weaviate.Client(URL, transport=server, additional_config=NO_MESSAGES))
     client.data_object.create({}, Category, uid(0), vector=[1, 2])
     parent, child = rows_of({uid(0): [], uid(1): [uid(0)]})
 
@@ -270,7 +271,7 @@ def test_the_later_of_two_rows_of_a_generator_stays(client):
 
 def test_a_block_sends_no_object_before_its_target():
     server = ScriptedLocalMode()
-    client = with_class(weaviate.Client(URL, transport=server))
+    client = with_class(weaviate.Client(URL, transport=server, additional_config=NO_MESSAGES))
 
     with client.batch as batch:
         batch.add_data_object(Category(), uuid=uid(0))

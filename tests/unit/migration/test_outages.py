@@ -175,7 +175,7 @@ class RateLimit(Outage):
     status, sent = 429, 0
 
     def send(self, request, deadline):
-        if "/batch/" not in request.target:
+        if request.method != "POST" or "/batch/" not in request.target:
             return super().send(request, deadline)
         objects = json.loads(request.content)["objects"]
         taken = objects[: self.clock() >= self.end + 100] if self.end else []
