@@ -274,7 +274,7 @@ def record(server: Server) -> None:
         if len(found) == RECORDED:
             raise KeyboardInterrupt
         server.transport.exchanges = exchanges = []
-        answer = server.ask_messages(query)
+        answer = server.ask_messages(query, repairs=False)  # `answer_recorded` expects no lookups among the messages
         graphql = server.ask_graphql(query)
         is_whole = (
             exchanges and None not in exchanges and not re.search(r"generate.*\bby\b", query)

@@ -39,9 +39,9 @@ class Server:
         self.calls.clear()
         return _ask(self._graphql, query)
 
-    def ask_messages(self, query: str) -> Reply:
+    def ask_messages(self, query: str, *, repairs: bool = True) -> Reply:
         self.calls.clear()
-        return _ask(self._search, query)
+        return _ask(self._search if repairs else self._search.with_options(repairs=False), query)
 
 
 def _ask(client: weaviate.Client, query: str) -> Reply:

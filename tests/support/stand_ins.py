@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+import re
 import signal
 import sys
 import time
@@ -190,16 +191,22 @@ def connection_over(
 
 @dataclass
 class Server:
-    """A server that is one function; it keeps what it was asked after the start of the client."""
+    """A server that is one function; it keeps what it was asked after the start of the client.
+
+    `definition` answers the lookups of a class, which are then not kept.
+    """
 
     handle: Callable[[httpx.Request], httpx.Response]
     requests: list[httpx.Request] = field(default_factory=list)
+    definition: httpx.Response | None = None
 
     def __call__(self, request: httpx.Request) -> httpx.Response:
         if request.url.path == "/v1/meta":
             return httpx.Response(200, json=META)
         if request.url.path.startswith("/v1/.well-known/"):
             return httpx.Response(404)
+        if self.definition and request.method == "GET" and re.fullmatch(r"/v1/schema/\w+", request.url.path):
+            return httpx.Response(self.definition.status_code, content=self.definition.content)
         self.requests.append(request)
         return self.handle(request)
 
@@ -230,9 +237,10 @@ def client_of(*answers: httpx.Response | BaseException, **arguments: Any) -> tup
 def client_by(handle: Callable[[httpx.Request], httpx.Response], **arguments: Any) -> tuple[weaviate.Client, Server]:
     """A client and its server, which answers as the function does. There are no retries.
 
-    The function gets REST and GraphQL, unless `additional_config` asks for search messages.
+    The function gets REST and GraphQL, unless `additional_config` asks for search messages. `definition` goes to
+    the `Server`, and all other arguments to the client.
     """
-    server = Server(handle)
+    server = Server(handle, definition=arguments.pop("definition", None))
     config = arguments.pop("additional_config", weaviate.Config(retry=None))
     if config.query_api == "auto":
         config = replace(config, query_api="graphql")

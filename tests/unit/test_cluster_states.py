@@ -55,6 +55,8 @@ class Node(ClusterNode):
 
     def script(self, request, send):
         self.lines.append(line := f"{request.method} {request.target}")
+        if request.target.endswith("/BatchDelete") and "DELETE".startswith(self.refused):
+            return answer(403, {"code": "permission_denied", "message": "rbac: forbidden action: no permission"})
         if line.startswith(self.refused):
             more = "[[Domain: aliases, Collection: Note, Alias: Memo]]" * ("aliases" in line)
             return answer(403, {"error": [{"message": f"rbac: forbidden action: no permission to do that {more}"}]})

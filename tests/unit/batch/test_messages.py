@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from tests.support.messages import STORED, batch_and_server, objects_of, reply_with
 from tests.support.messages import given as without_defaults
-from tests.support.stand_ins import answer
+from tests.support.stand_ins import answer, no_matches
 from weaviate.connect.protobuf import decode
 from weaviate.exceptions import UnauthorizedException, UnexpectedStatusCodeException
 
@@ -22,6 +22,8 @@ REFUSED = answer(500, {"code": "unknown", "message": "tenant missing"})
 
 
 def rest_results(request):
+    if request.method != "POST":
+        return answer(404) if request.method == "GET" else no_matches(request)
     objects = json.loads(request.content)["objects"]
     return answer(200, [{**item, "result": {"status": "SUCCESS"}} for item in objects])
 
@@ -32,7 +34,9 @@ def add(batch, *ids, **arguments):
 
 
 def paths(server):
-    return [request.target.partition("?")[0] for request in server.requests]
+    """Return the paths of the requests, without lookups of the class and flushes of its index."""
+    sent = [each for each in server.requests if each.method != "DELETE" and each.target != "/v1/schema/Article"]
+    return [request.target.partition("?")[0] for request in sent]
 
 
 def test_a_message(capsys):
@@ -103,14 +107,14 @@ def test_references_are_messages_too(capsys):
 
 
 def test_errors_belong_to_their_objects():
-    errors = [{"index": 2, "error": "third"}, {"error": "first"}]  # zeros may be left out
+    errors = [{"index": 2, "error": "invalid third"}, {"error": "invalid first"}]  # zeros may be left out
     batch, _ = batch_and_server(reply_with("BatchObjectsReply", {"errors": errors}))
 
     add(batch, *IDS, vector=[0.1, 2], tenant="a")
     batch.flush()
 
     failed = {item.uuid: (item.reason, item.stored, item.attempts) for item in batch.failed_objects}
-    assert failed == {IDS[0]: ("first", False, 1), IDS[2]: ("third", False, 1)}
+    assert failed == {IDS[0]: ("invalid first", False, 1), IDS[2]: ("invalid third", False, 1)}
     assert batch.failed_objects[0].item == {
         "class": "Article",
         "properties": {"n": 1},
@@ -122,13 +126,13 @@ def test_errors_belong_to_their_objects():
 
 
 def test_the_default_callback_prints_errors(capsys):
-    batch, _ = batch_and_server(reply_with("BatchObjectsReply", {"errors": [{"index": 1, "error": "no such class"}]}))
+    batch, _ = batch_and_server(reply_with("BatchObjectsReply", {"errors": [{"index": 1, "error": "invalid date"}]}))
     batch.configure(dynamic=False)
 
     add(batch, *IDS)
     batch.flush()
 
-    assert capsys.readouterr().out == f"{IDS[1]} was not stored: no such class\n"
+    assert capsys.readouterr().out == f"{IDS[1]} was not stored: invalid date\n"
 
 
 def test_a_refused_message_is_sent_by_rest_which_names_the_errors():

@@ -4,9 +4,10 @@ from uuid import UUID
 
 import pytest
 
-from tests.support.stand_ins import answer
+from tests.support.stand_ins import answer, connection_over
 from tests.unit.batch.fault_server import FaultServer, batch_on
 from weaviate import Retry, WeaviateErrorRetryConf
+from weaviate.batch import Batch
 
 IDS = [str(UUID(int=number)) for number in range(3000)]
 READ_ONLY = "store is read-only due to: resource pressure"
@@ -93,6 +94,19 @@ def test_without_the_permission_to_read_the_others_are_unknown(run):
 
     assert failures(batch) == {IDS[0]: False} | dict.fromkeys(IDS[1:100])
     assert len(server.look_ups) <= 4
+
+
+@pytest.mark.parametrize(("repairs", "expected"), [(True, {IDS[0]: False, IDS[2]: None}), (False, {IDS[0]: False})])
+def test_after_an_unknown_error_only_a_client_without_repairs_trusts_what_it_can_t_look_up(repairs, expected):
+    connection = connection_over(Shards("a wording of a later version", may_read=False))
+    connection.repairs = repairs
+    batch = Batch(connection).configure(batch_size=100, dynamic=False, callback=None)
+
+    for uuid in IDS[:4:2]:
+        batch.add_data_object({}, "Article", uuid)
+    batch.flush()
+
+    assert failures(batch) == expected
 
 
 def test_a_tenant_has_one_shard_and_needs_no_look_up(run):

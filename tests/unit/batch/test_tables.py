@@ -183,7 +183,7 @@ def test_columns_of_an_export_need_no_arguments():
         ([row], {}),
         ([row | {"vector": [0.5]}], {"vector": [0.5]}),
         ([row | {"vectors.a": [0.5], "vectors.b": [1.5]}], {"vectors": {"a": [0.5], "b": [1.5]}}),
-        ([row | {"vectors.a": [0.5], "vector": [1.5]}], {"vectors": {"a": [0.5]}, "vector": [1.5]}),
+        ([row | {"vectors.a": [0.5], "vector": [1.5]}], {"vectors": {"a": [0.5], "default": [1.5]}}),
     ):
         for objects in (rows, pa.Table.from_pylist(rows), pl.DataFrame(rows), pa.Table.from_pylist(rows).to_pandas()):
             assert sent(objects) == [expected | vectors]

@@ -223,7 +223,7 @@ def books(count):
 
 @pytest.mark.parametrize(("first", "expected"), [(99, 99), (100, 150)])
 def test_exactly_a_hundred_objects_within_a_distance_may_be_cut_off(first, expected):
-    client, _ = client_of(books(first), books(150))
+    client, _ = client_of(books(first), books(150), definition=httpx.Response(200, json={"class": "Book"}))
 
     assert len(numbers(near(client, distance=0.5))) == expected
 

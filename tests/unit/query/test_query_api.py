@@ -49,10 +49,10 @@ class Server:
         return response(request) if callable(response) else response
 
 
-def query_of(server, choice="auto", version="1.39.0", has_messages=True):
+def query_of(server, choice="auto", version="1.39.0"):
     connection = connection_over(server, retry=Retry())
     connection.server_version = version
-    connection.apis.choice, connection.apis.has_messages = choice, has_messages
+    connection.apis.choice = choice
     return Query(connection, settings=QuerySettings(send=QueryApi(connection).execute))
 
 
@@ -100,7 +100,7 @@ def test_other_queries_go_to_graphql_while_it_is_there(ask):
 @pytest.mark.parametrize(
     "add",
     [
-        lambda query: query.with_boost({"conditions": [{"propertyValue": {"property": "likes"}}]}),
+        lambda query: query.with_boost({"conditions": [{"propertyValue": {"property": "likes"}}], "depth": 100}),
         lambda query: query.with_hybrid("sea", vector=[[1.0, 0.0], [0.0, 1.0]]),
         lambda query: query.with_near_vector({"vector": [1.0, 0.0]}).with_mmr(3),
     ],
@@ -160,10 +160,9 @@ def test_a_server_that_does_not_answer_messages_is_asked_once(response):
         ),
     ],
 )
-@pytest.mark.parametrize("has_messages", [False, True])
-def test_messages_answer_when_graphql_refuses(refusal, has_messages):
+def test_messages_answer_when_graphql_refuses(refusal):
     server = Server()
-    query = query_of(server, has_messages=has_messages)
+    query = query_of(server)
     two = query.multi_get([query.get("Article", ["title"]), query.get("Author", ["title"])])
     assert two.do() == GRAPHQL_ANSWER
 
@@ -189,14 +188,6 @@ def test_queries_go_on_when_messages_are_switched_off():
     server.graphql, server.messages = answer(200, GRAPHQL_ANSWER), MESSAGES_OFF
 
     assert titles(query) == GRAPHQL_ANSWER
-
-
-def test_a_client_that_prefers_graphql_finds_messages_when_it_is_off():
-    server = Server(graphql=GRAPHQL_OFF)
-    query = query_of(server, has_messages=False)
-
-    assert [titles(query), titles(query)] == [MESSAGES_ANSWER, MESSAGES_ANSWER]
-    assert server.asked == ["graphql", "messages", "messages"]
 
 
 def test_a_syntax_error_is_an_error_of_the_answer():

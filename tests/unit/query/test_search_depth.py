@@ -10,6 +10,7 @@ from weaviate.exceptions import QueryTypeError, QueryValueError
 
 SEARCH = {"query": "printer", "vector": [1.0, 0.0]}
 OPEN = {"path": ["status"], "operator": "Equal", "valueText": "open"}
+TICKET = httpx.Response(200, json={"class": "Ticket"})
 
 
 @pytest.fixture(scope="module")
@@ -38,7 +39,7 @@ def objects(*numbers):
 
 
 def test_only_the_objects_of_the_page_are_read_and_equal_scores_are_ordered_by_uuid():
-    client, server = client_of(hits((5, "0.9"), (3, "0.5"), (2, "0.5"), (1, "0.5")), objects(2, 1))
+    client, server = client_of(hits((5, "0.9"), (3, "0.5"), (2, "0.5"), (1, "0.5")), objects(2, 1), definition=TICKET)
 
     answer = tickets(client, depth=500).with_where(OPEN).with_limit(2).with_offset(1).do()
 
@@ -53,7 +54,7 @@ def test_only_the_objects_of_the_page_are_read_and_equal_scores_are_ordered_by_u
 
 
 def test_an_object_that_is_gone_before_the_second_request_is_left_out():
-    client, _ = client_of(hits((1, "0.9"), (2, "0.8")), objects(2))
+    client, _ = client_of(hits((1, "0.9"), (2, "0.8")), objects(2), definition=TICKET)
 
     answer = tickets(client, depth=500).with_additional("score").do()
 
@@ -61,7 +62,7 @@ def test_an_object_that_is_gone_before_the_second_request_is_left_out():
 
 
 def test_an_empty_page_and_a_page_of_uuids_take_one_request():
-    client, server = client_of(hits((1, "0.9")), hits((1, "0.9")))
+    client, server = client_of(hits((1, "0.9")), hits((1, "0.9")), definition=TICKET)
     only_uuids = client.query.get("Ticket").with_additional("id").with_hybrid(**SEARCH, depth=500)
 
     assert tickets(client, depth=500).with_offset(1).do()["data"]["Get"]["Ticket"] == []
@@ -139,7 +140,7 @@ def test_a_depth_that_the_server_has_cut_in_silence_warns():
 
 
 def test_a_keyword_search_is_sent_to_its_depth_for_every_page():
-    client, server = client_of(hits((3, "0.9"), (2, "0.5"), (1, "0.5")), objects(2))
+    client, server = client_of(hits((3, "0.9"), (2, "0.5"), (1, "0.5")), objects(2), definition=TICKET)
 
     answer = client.query.get("Ticket", ["n"]).with_bm25("printer", depth=500).with_offset(2).with_limit(5).do()
 

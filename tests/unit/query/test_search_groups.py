@@ -28,22 +28,22 @@ def counts(query):
     return [row["_additional"]["group"]["count"] for row in query.do()["data"]["Get"]["Chunk"]]
 
 
-def test_an_answer_without_groups_is_followed_by_a_search_that_the_client_groups():
+def test_the_client_groups_a_search_by_a_number():
     results = ({"page": page, "_additional": {"id": uid(n)}} for n, page in enumerate([4, None, 7, 4, 9, 4]))
-    client, _ = client_of(reply(), CHUNK, reply(*results))
+    client, _ = client_of(reply(*results), definition=CHUNK)
 
     assert counts(grouped(client, "page")) == [2, 1]
 
 
 def test_groups_that_would_pay_for_every_result_warn_and_name_a_way_that_works():
-    client, _ = client_of(reply(), CHUNK)
+    client, _ = client_of(reply(), definition=CHUNK)
 
     with pytest.warns(UserWarning, match="Store its value in a text or uuid property"):
         assert counts(grouped(client, "page").with_generate("Sum up {text}")) == []
 
 
 def test_no_groups_warn_if_the_class_may_not_be_read():
-    client, _ = client_of(reply(), FORBIDDEN, reply({"_additional": {"id": uid(0)}}))
+    client, _ = client_of(reply(), reply({"_additional": {"id": uid(0)}}), definition=FORBIDDEN)
 
     with pytest.warns(UserWarning, match="groups of a keyword or hybrid search was left out"):
         assert counts(grouped(client, "page")) == []
@@ -51,13 +51,13 @@ def test_no_groups_warn_if_the_class_may_not_be_read():
 
 @pytest.mark.filterwarnings("error")
 def test_a_search_without_results_does_not_warn_if_the_class_may_not_be_read():
-    client, _ = client_of(reply(), FORBIDDEN, reply())
+    client, _ = client_of(reply(), definition=FORBIDDEN)
 
     assert counts(grouped(client, "text")) == []
 
 
 def test_a_hybrid_search_is_not_embedded_again_to_decide_on_a_warning():
-    client, server = client_of(reply(), FORBIDDEN, reply())
+    client, server = client_of(reply(), definition=FORBIDDEN)
 
     client.query.get("Chunk", ["text"]).with_hybrid("tides").with_group_by(["text"], 2, 2).do()
 
@@ -66,7 +66,7 @@ def test_a_hybrid_search_is_not_embedded_again_to_decide_on_a_warning():
 
 def test_a_key_that_may_not_follow_the_reference_gets_the_plain_answer_and_a_warning():
     definition = httpx.Response(200, json={"class": "Chunk", "properties": [prop("document", "Document")]})
-    client, _ = client_of(reply(), definition, FORBIDDEN)
+    client, _ = client_of(FORBIDDEN, reply(), definition=definition)
 
     with pytest.warns(UserWarning, match="groups of a keyword or hybrid search was left out"):
         assert counts(grouped(client, "document")) == []

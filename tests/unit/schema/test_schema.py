@@ -238,7 +238,7 @@ def test_requests_without_a_body(call, line):
 
 
 def test_a_delete_asks_afterwards_if_the_name_is_an_alias():
-    client, server = client_of(OK, httpx.Response(404))
+    client, server = client_of(OK, httpx.Response(404), definition=httpx.Response(200, json={"class": "Article"}))
 
     client.schema.delete_class("article")
 
@@ -331,11 +331,16 @@ def test_an_answer_that_is_no_schema(body):
     ],
 )
 def test_delete_all(given, deleted):
-    client, server = client_by(lambda request: httpx.Response(200, json=given if request.method == "GET" else {}))
+    def handle(request):
+        if request.url.path == "/v1/schema":
+            return httpx.Response(200, json=given)
+        return httpx.Response(200, json={"class": request.url.path.rpartition("/")[2]})
+
+    client, server = client_by(handle)
 
     client.schema.delete_all()
 
-    lines = [line for line in server.lines if not line.startswith("GET /v1/aliases/")]
+    lines = [line for line in server.lines if not line.startswith(("GET /v1/aliases/", "GET /v1/schema/"))]
     assert lines == ["GET /v1/schema", *(f"DELETE /v1/schema/{name}" for name in deleted)]
 
 
@@ -349,7 +354,7 @@ def test_delete_all_stops_at_what_can_t_be_deleted():
 
     with pytest.raises(UnexpectedStatusCodeException, match="^Delete class A! .*403"):
         client.schema.delete_all()
-    assert len(server.requests) == 2
+    assert [line for line in server.lines if line.startswith("DELETE")] == ["DELETE /v1/schema/A"]
 
 
 def test_a_lost_connection_is_raised_and_nothing_more_is_sent():
