@@ -44,6 +44,7 @@ def test_headers_are_added_and_replaced(client, transport):
     assert headers_of(transport) == {
         "content-type": "application/json",
         "authorization": "Bearer key",
+        "user-agent": f"weaviate-typed/{weaviate.__version__}",
         "x-a": "1",
         "x-b": "2",
         "x-c": "3",

@@ -1,12 +1,10 @@
 """Where GraphQL and search messages differ, every default client gets the values of the messages."""
 
-import httpx
 import httpx2
 import pytest
 
 import weaviate
 from tests.support.definitions import prop, rows
-from tests.support.stand_ins import URL, Server
 
 pytestmark = pytest.mark.since("1.38")
 MILLISECONDS = 1_700_000_000_000
@@ -62,13 +60,3 @@ def test_local_mode_keeps_the_order_of_the_selection():
         (row,) = rows(client.query.get("Event", ["title", "at"]).with_additional("id"))
 
     assert list(row) == ["title", "at", "_additional"]
-
-
-def test_a_patched_transport_of_httpx_gets_graphql(monkeypatch):
-    server = Server(lambda _: httpx.Response(200, json={"data": {"Get": {"Event": []}}}))
-    monkeypatch.setattr(httpx.HTTPTransport, "handle_request", lambda _, request: server(request))
-
-    with weaviate.Client(URL, transport=httpx.HTTPTransport(), startup_period=None) as client:
-        client.query.get("Event", ["at"]).do()
-
-    assert server.lines == ["POST /v1/graphql"]

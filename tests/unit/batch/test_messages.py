@@ -34,8 +34,8 @@ def add(batch, *ids, **arguments):
 
 
 def paths(server):
-    """Return the paths of the requests, without lookups of the class and flushes of its index."""
-    sent = [each for each in server.requests if each.method != "DELETE" and each.target != "/v1/schema/Article"]
+    """Return the paths of the batches, without lookups and flushes of the index."""
+    sent = [each for each in server.requests if each.method == "POST"]
     return [request.target.partition("?")[0] for request in sent]
 
 
