@@ -1,6 +1,7 @@
 """What the guide to testing advises for mocks, vcrpy, respx and pytest-httpx, with the real tools."""
 
 import asyncio
+import re
 from unittest.mock import MagicMock, create_autospec
 
 import httpx
@@ -14,13 +15,13 @@ from tests.support.paths import ROOT
 
 pytestmark = [pytest.mark.large_package, pytest.mark.each_commit]
 
-GUIDE = (ROOT / "docs" / "guides" / "testing.md").read_text("utf-8").splitlines()
+GUIDE = (ROOT / "docs" / "guides" / "testing.md").read_text("utf-8")
 KEY = weaviate.AuthApiKey("key")
 REAL, MOCKED = {"hostname": "real"}, {"hostname": "mocked"}
 
 
 def advised(tool, column):
-    (row,) = [line for line in GUIDE if line.startswith(f"| {tool} |")]
+    (row,) = [line for line in GUIDE.splitlines() if line.startswith(f"| {tool} |")]
     return eval(row.split("|")[column].strip(" `"), {"httpx": httpx})
 
 
@@ -55,8 +56,7 @@ def test_a_mock_with_a_spec_has_the_methods_that_an_autospec_lacks():
 
 
 def test_vcrpy(get_meta, server, tmp_path, monkeypatch):
-    (line,) = [line for line in GUIDE if line.startswith("with vcr.")]
-    use_cassette = line.removeprefix("with ").removesuffix(":")
+    (use_cassette,) = re.findall(r"`(vcr\.use_cassette.*?)`", GUIDE)
     monkeypatch.chdir(tmp_path)
     with eval(use_cassette, {"vcr": vcr}):
         get_meta(server.url)
