@@ -241,7 +241,7 @@ def client_by(handle: Callable[[httpx.Request], httpx.Response], **arguments: An
     the `Server`, and all other arguments to the client.
     """
     server = Server(handle, definition=arguments.pop("definition", None))
-    config = arguments.pop("additional_config", weaviate.Config(retry=None))
+    config = arguments.pop("additional_config", weaviate.Config(retry=None)) or weaviate.Config()
     if config.query_api == "auto":
         config = replace(config, query_api="graphql")
     transport = httpx.MockTransport(server)

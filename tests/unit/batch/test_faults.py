@@ -1,6 +1,7 @@
 """Faults of servers and networks: what a batch sends again, and what it reports."""
 
 import asyncio
+import json
 import math
 import threading
 from collections import deque
@@ -701,7 +702,15 @@ def rejected(errors):
     ],
 )
 def test_the_result_of_an_item(make_batch, result, reason):
-    batch = make_batch(ScriptedTransport([answer(200, [STORED, result])]))
+    def script(request):
+        if "/v1/batch/" not in request.target:  # after an error that it doesn't know, the client looks up the others
+            return server.send(request, None)
+        server.carry_out(json.loads(request.content)["objects"][:1])
+        return answer(200, [STORED, result])
+
+    server = FaultServer()
+    server.has_messages = False
+    batch = make_batch(ScriptedTransport([script]))
 
     add(batch, *IDS[:2])
     batch.flush()
