@@ -208,5 +208,7 @@ def _lacks_level(request):
     path, _, query = request.target.partition("?")
     if field := _LEVEL_IN_MESSAGES.get(path.rpartition("/")[2]):
         return b"Matrix" in request.content and field not in request.content
+    if request.method == "DELETE" and b'"dryRun":true' in (body := request.content or b"") and b'"none"' in body:
+        return False  # the flush of an index, whose filter matches nothing
     is_list = (request.method, path) == ("GET", "/v1/objects")
     return bool(re.match("/v1/(objects|batch)", path)) and not is_list and "consistency_level=ALL" not in query
