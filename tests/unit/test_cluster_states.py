@@ -39,7 +39,7 @@ class Node(ClusterNode):
 
     lists_lost_nodes = False
 
-    def __init__(self, count=8, leader=None, factor=3):
+    def __init__(self, count=8, leader=None, factor=3, query_api="auto"):
         super().__init__(leader and leader.local, production_schema=True)
         self.lines, self.clock, self.loading_until, self.refused = [], Clock(), 0, ()
         self.owner = weaviate.Client(":memory:", transport=self.local)
@@ -49,7 +49,7 @@ class Node(ClusterNode):
         )
         for uuid in IDS[:count]:
             self.owner.data_object.create({"status": "old"}, "Note", uuid)
-        self.client = weaviate.Client(URL, transport=self)
+        self.client = weaviate.Client(URL, transport=self, additional_config=weaviate.Config(query_api=query_api))
         self.client._connection._sleep, self.client._connection.clock = self.clock.sleep, self.clock
         self.lines.clear()
 
@@ -209,7 +209,7 @@ def test_an_import_skips_no_object_that_only_a_replica_with_missed_deletions_has
 
 @pytest.mark.parametrize(("factor", "look_ups"), [(1, ["POST"]), (3, ["POST", "DELETE", "HEAD"])])
 def test_new_rows_are_looked_up_in_bulk(factor, look_ups):
-    node = Node(3, factor=factor)
+    node = Node(3, factor=factor, query_api="graphql")
 
     node.client.batch.import_objects(PAID, "Note", if_exists="skip")
 
@@ -221,7 +221,7 @@ def test_new_rows_are_looked_up_in_bulk(factor, look_ups):
 class TestAStartingNode:
     @pytest.fixture
     def node(self, refused):
-        node = Node(7)
+        node = Node(7, query_api="graphql")
         node.owner.alias.create("Memo", "Note")
         node.loading_until, node.refused = node.clock() + 20, refused
         return node
@@ -273,7 +273,7 @@ class WithoutAliases(Node):
     ],
 )
 def test_a_block_waits_for_a_node_that_lacks_its_alias(reason):
-    node = WithoutAliases(0)
+    node = WithoutAliases(0, query_api="graphql")
     node.owner.alias.create("Memo", "Note")
     node.loading_until, node.reason = node.clock() + 20, reason
 
@@ -284,7 +284,7 @@ def test_a_block_waits_for_a_node_that_lacks_its_alias(reason):
 
 
 def test_a_reference_whose_target_class_is_not_found_takes_no_wait():
-    node = WithoutAliases(0)
+    node = WithoutAliases(0, query_api="graphql")
     node.loading_until, node.reason = node.clock() + 20, 'target class "Note" not found in schema'
 
     with pytest.raises(WeaviateBaseError, match=node.reason), node.client.batch(raise_on_error=True) as batch:
@@ -431,7 +431,7 @@ class LosingResponse(Node):
 
     def __init__(self, meanwhile=lambda _: None):
         self.meanwhile = meanwhile
-        super().__init__(3, factor=1)
+        super().__init__(3, factor=1, query_api="graphql")
 
     def send(self, request, deadline):
         if not self.meanwhile or request.method != "DELETE" or IDS[0] not in self._matches(request, deadline):
@@ -460,7 +460,7 @@ def test_an_exact_delete_counts_what_a_request_without_a_response_has_deleted(ch
 
 @pytest.mark.parametrize("exact", [False, True])
 def test_a_repeated_delete_outlasts_a_request_that_waits_forever_for_the_old_leader(exact):
-    node, timeouts = Node(3, factor=1), [WeaviateTimeoutError("timed out")]
+    node, timeouts = Node(3, factor=1, query_api="graphql"), [WeaviateTimeoutError("timed out")]
 
     def time_out_once(request):
         if timeouts and request.method == "DELETE" and not json.loads(request.content)["dryRun"]:

@@ -1,7 +1,6 @@
 """`delete_class` holds back its request only if the server lists a class with that name in another case."""
 
 import pytest
-from tests.support.cassettes import imported_vcr  # noqa: F401 - a fixture
 
 from tests.support.stand_ins import DisguisedLocalMode, answer, disguised
 
