@@ -20,7 +20,6 @@ import trio
 import weaviate
 from tests.support.loopback import Loopback, respond, silence
 from tests.unit.connect.login_world import WEAVIATE, World
-from tests.unit.connect.transports import parser  # noqa: F401 - a fixture
 from weaviate.exceptions import WeaviateBaseError
 
 BATCH = """configure empty_objects empty_references is_empty_objects is_empty_references num_objects num_references
@@ -152,7 +151,6 @@ def test_a_schema_file_is_read_in_another_thread(tmp_path, monkeypatch, method):
     assert threads and threading.current_thread() not in threads
 
 
-@pytest.mark.usefixtures("parser")
 def test_certificates_are_read_in_another_thread(monkeypatch):
     threads = []
 
@@ -231,7 +229,6 @@ def test_objects_and_classes_from_files(tmp_path):
     assert asyncio.run(main())["properties"] == {"title": "Tides"}
 
 
-@pytest.mark.usefixtures("parser")
 def test_a_cancelled_request_leaves_the_client_usable():
     answer = respond(b'{"version":"1.39.0"}')
 
