@@ -219,9 +219,9 @@ def test_new_rows_are_looked_up_in_bulk(factor, look_ups):
 @pytest.mark.parametrize("name", ["Note", "Memo"])
 @pytest.mark.parametrize("refused", [(), ("GET /v1/nodes", "GET /v1/aliases")])
 class TestAStartingNode:
-    @pytest.fixture
-    def node(self, refused):
-        node = Node(7, query_api="graphql")
+    @pytest.fixture(params=["auto", "graphql"])
+    def node(self, request, refused):
+        node = Node(7, query_api=request.param)
         node.owner.alias.create("Memo", "Note")
         node.loading_until, node.refused = node.clock() + 20, refused
         return node

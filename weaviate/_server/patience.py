@@ -35,6 +35,7 @@ from weaviate.connect.startup import META, READY
 from weaviate.connect.transport import Request, Response, is_unreachable, mark_sent_earlier
 from weaviate.exceptions import (
     AuthenticationFailedException,
+    ClassNotFoundError,
     UnexpectedStatusCodeException,
     WeaviateBaseError,
     WeaviateConnectionError,
@@ -376,9 +377,13 @@ def _is_starting(name: str, error: WeaviateBaseError) -> Flow[bool | None]:
     Return None if the class does not exist. If the error says that the class is missing although the cluster's leader
     has it, return True without reading the status of the nodes, which needs a separate permission.
     """
+    is_of_lookup = is_class_missing(str(error), name)
     with suppress(WeaviateBaseError):
-        if is_class_missing(str(error), name) and (yield from visible_class(name)):
-            return True
+        if is_of_lookup or isinstance(error, ClassNotFoundError):
+            definition = yield from visible_class(name)
+            # A query reports an alias that its node lacks as an unknown name. For a class, that has other causes too.
+            if definition and (is_of_lookup or definition["class"] != name):
+                return True
     return (yield from is_loading(name))
 
 
