@@ -65,6 +65,11 @@ class Network:
 
     def proxy_for(self, server: ServerUrl) -> ServerUrl | None:
         """Return the proxy for a server, or None for a direct connection."""
+        url = self.proxy_url_for(server)
+        return ServerUrl.parse(url, "the proxy") if url else None
+
+    def proxy_url_for(self, server: ServerUrl) -> str | None:
+        """Return the unchecked URL of the proxy for a server, or None for a direct connection."""
         proxies = self._proxies
         if proxies is None:
             if not self._trust_env:
@@ -77,7 +82,7 @@ class Network:
         proxy = proxies if isinstance(proxies, str) else _select_proxy(proxies, server)
         if not proxy:
             return None
-        return ServerUrl.parse(proxy if "://" in proxy else f"http://{proxy}", "the proxy")
+        return proxy if "://" in proxy else f"http://{proxy}"
 
     def warn_of_unused(self, server: ServerUrl) -> None:
         """Warn of settings that were probably meant for this server, and have no effect."""
@@ -197,13 +202,14 @@ def explain_tls_error(error: BaseException | None, server: str, proxy: str | Non
     This covers an untrusted certificate, and a peer that speaks plain http. `proxy` is the URL of an https proxy, if
     one is used. The message then names the proxy, which is the more likely cause.
     """
-    while error is not None and not isinstance(error, ssl.SSLError):
+    # aiohttp wraps the error of OpenSSL in a subclass that lacks its attributes.
+    while error is not None and not (isinstance(error, ssl.SSLError) and hasattr(error, "reason")):
         error = error.__cause__ or error.__context__
     if isinstance(error, ssl.SSLCertVerificationError):
         owner = f"its certificate, or that of the proxy {proxy}," if proxy else "its certificate"
         reason = f"{owner} is not trusted: {error.verify_message.rstrip('.')}"
         return f"{reason}. {_CERTIFICATE_FIXES.get(error.verify_code, _UNKNOWN_AUTHORITY)}"
-    if error is not None and error.reason in _NO_TLS:
+    if isinstance(error, ssl.SSLError) and error.reason in _NO_TLS:
         speaker = f"the proxy {proxy}" if proxy else "the server"
         return f"{speaker} speaks http, not https. Use {(proxy or server).replace('https:', 'http:', 1)}"
     return None

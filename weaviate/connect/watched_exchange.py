@@ -144,9 +144,13 @@ class WatchedExchange(Exchange):
         """Return False if the request was not sent. That includes each failure of a proxy's tunnel."""
         return not self.is_connecting and super().may_be_sent(error)
 
+    def lost_used_connection(self, error: WeaviateConnectionError) -> bool:
+        """Return True if the request has failed on a connection that an earlier request had used."""
+        return not (self.has_connected or isinstance(error, WeaviateTimeoutError))
+
     def is_worth_resending(self, error: WeaviateConnectionError) -> bool:
         """Return True if an idempotent read has failed at once on a used connection, which was probably dead before."""
-        if not self.request.is_free_read or self.has_connected or isinstance(error, WeaviateTimeoutError):
+        if not (self.request.is_free_read and self.lost_used_connection(error)):
             return False
         is_unanswered = self.has_read and not self.status
         return self._has_surplus or (is_unanswered and time.monotonic() - self._started < SLOW_SECONDS)

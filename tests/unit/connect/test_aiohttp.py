@@ -6,8 +6,9 @@ import pytest
 from httpx_aiohttp.httpx2 import AiohttpTransport
 
 import weaviate
-from tests.support.loopback import Loopback, raw, reset, respond, silence
+from tests.support.loopback import Loopback, raw, reset, respond, server_context, silence
 from tests.support.web_servers import free_port
+from tests.unit.connect.transports import answer_in_plain_text, listening
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
 META = respond(b'{"version": "1.30.0"}')
@@ -16,8 +17,11 @@ META = respond(b'{"version": "1.30.0"}')
 async def create(url, text="Tides", timeout=20, **settings):
     config = weaviate.Config(repairs=False, **settings)
     options = {"startup_period": None, "additional_config": config, "transport": AiohttpTransport()}
-    async with weaviate.AsyncClient(url, weaviate.AuthApiKey("key"), **options) as client:
-        await client.with_options(timeout=timeout).data_object.create({"text": text}, "Note")
+    try:
+        async with weaviate.AsyncClient(url, weaviate.AuthApiKey("key"), **options) as client:
+            await client.with_options(timeout=timeout).data_object.create({"text": text}, "Note")
+    finally:
+        await asyncio.sleep(0.05)  # aiohttp closes its sockets in later rounds of the event loop
 
 
 @pytest.mark.parametrize("end", [reset, raw(b"")], ids=["reset", "closed"])
@@ -34,6 +38,16 @@ def test_a_refused_connection_has_sent_nothing():
         asyncio.run(create(f"http://127.0.0.1:{free_port()}", retry=None))
 
     assert not caught.value.sent
+
+
+def test_an_untrusted_certificate_is_named():
+    with Loopback(META, tls=server_context()) as server, pytest.raises(WeaviateConnectionError, match="not trusted"):
+        asyncio.run(create(server.url, retry=None))
+
+
+def test_a_server_without_tls_is_named():
+    with listening(answer_in_plain_text) as url, pytest.raises(WeaviateConnectionError, match="speaks http, not"):
+        asyncio.run(create(url, retry=None))
 
 
 def test_a_silent_server_is_left_after_the_read_timeout():

@@ -181,3 +181,11 @@ def test_the_proxy_of_the_environment_is_used(monkeypatch):
         assert json_object("http://files.test/x.json", "schema") == ARTICLE
 
     assert proxy.exchanges[0].line == "GET http://files.test/x.json HTTP/1.1"
+
+
+@pytest.mark.parametrize("scheme", ["socks", "socks5"])
+def test_a_proxy_for_other_urls_is_not_used(monkeypatch, scheme):
+    monkeypatch.setenv("HTTPS_PROXY", f"{scheme}://127.0.0.1:1080")
+
+    with Loopback(respond(DOCUMENT)) as server:
+        assert json_object(server.url, "schema_class") == ARTICLE

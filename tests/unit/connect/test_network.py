@@ -10,15 +10,15 @@ import base64
 import pickle
 import socket
 import ssl
-import threading
 import time
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
 
 import weaviate
 from tests.support.loopback import CERTIFICATES, Loopback, respond, server_context
+from tests.unit.connect.transports import answer_in_plain_text, listening
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl
@@ -231,26 +231,6 @@ def test_there_is_one_context_and_a_copy_builds_its_own():
     assert settings.ssl_context() is settings.ssl_context()
     assert copy.ssl_context() is not settings.ssl_context()
     assert len(copy.ssl_context().get_ca_certs()) == 1
-
-
-@contextmanager
-def listening(behave):
-    """A URL where one connection is accepted and handed over, with an event that tells when the test is over."""
-    over = threading.Event()
-
-    def serve_one():
-        connection, _ = listener.accept()
-        with connection, suppress(OSError):
-            behave(connection, over)
-
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        thread = threading.Thread(target=serve_one)
-        thread.start()
-        try:
-            yield f"https://127.0.0.1:{listener.getsockname()[1]}"
-        finally:
-            over.set()
-            thread.join(5)
 
 
 def stall(_, over):
@@ -480,10 +460,6 @@ def test_https_goes_through_a_tunnel_of_a_proxy_that_speaks_tls(send, size):
 
 
 def test_a_proxy_without_tls_is_named_instead_of_the_server(through):
-    def answer_in_plain_text(connection, _):
-        connection.recv(65536)
-        connection.sendall(b"HTTP/1.1 400 Bad Request\r\n\r\n")
-
     with listening(answer_in_plain_text) as proxy, pytest.raises(WeaviateConnectionError) as caught:
         through(proxy.replace("//", "//jane:s3cret@"), "https://weaviate.test")
 

@@ -15,6 +15,7 @@ import pytest
 
 import weaviate
 from tests.support.loopback import Loopback, raw, reset, respond, silence
+from tests.unit.connect.transports import send_together
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl
@@ -96,6 +97,24 @@ def test_a_read_leaves_a_dead_connection_for_a_new_one(serve, read, end):
 
     assert (response.json(), response.attempts) == ([1], 1)
     assert connections(server) == [1, 1, 2]
+
+
+@ends
+def test_a_read_tries_only_one_of_several_dead_connections(serve, end):
+    together = threading.Barrier(3, timeout=60)
+
+    def wait_for_the_others(exchange):
+        together.wait()
+        return respond()(exchange)
+
+    def end_if_old(exchange):
+        return (end if exchange.connection <= 3 else respond(b"[1]"))(exchange)
+
+    transport, server = serve(*[wait_for_the_others] * 3, end_if_old)
+    send_together(transport, [SEARCH] * 3, SOON)
+
+    assert transport.send(SEARCH, SOON).json() == [1]
+    assert connections(server)[4:] == [4]
 
 
 @ends

@@ -1,6 +1,10 @@
 """Fixtures that run a test with both HTTP transports."""
 
 import asyncio
+import socket
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager, suppress
 
 import pytest
 
@@ -28,6 +32,43 @@ class InLoop:
 
     def close(self):
         self.runner.run(self.transport.close())
+
+
+def send_together(transport, requests, deadline):
+    """Send requests at the same time, from threads or from tasks."""
+
+    async def in_tasks():
+        return await asyncio.gather(*(transport.transport.send(request, deadline) for request in requests))
+
+    if isinstance(transport, InLoop):
+        return transport.runner.run(in_tasks())
+    with ThreadPoolExecutor(len(requests)) as threads:
+        return list(threads.map(lambda request: transport.send(request, deadline), requests))
+
+
+@contextmanager
+def listening(behave):
+    """A URL where one connection is accepted and handed over, with an event that tells when the test is over."""
+    over = threading.Event()
+
+    def serve_one():
+        connection, _ = listener.accept()
+        with connection, suppress(OSError):
+            behave(connection, over)
+
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        thread = threading.Thread(target=serve_one)
+        thread.start()
+        try:
+            yield f"https://127.0.0.1:{listener.getsockname()[1]}"
+        finally:
+            over.set()
+            thread.join(5)
+
+
+def answer_in_plain_text(connection, _):
+    connection.recv(65536)
+    connection.sendall(b"HTTP/1.1 400 Bad Request\r\n\r\n")
 
 
 @pytest.fixture(params=[HttpTransport, InLoop], ids=["blocking", "asyncio"])
