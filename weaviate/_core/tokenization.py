@@ -30,6 +30,18 @@ class Words(str):
     __slots__ = ()
 
 
+class Whole(str):
+    """The text of a typed `==`, `!=`, `contains_...` or range. It is compared as a whole value in every call."""
+
+    __slots__ = ()
+
+
+class WholeField(Whole):
+    """A `Whole` for a property whose typed class declares the tokenization "field"."""
+
+    __slots__ = ()
+
+
 @dataclass(frozen=True, slots=True)
 class Analyzer:
     """Splits the texts of a property into tokens, as the server does.

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 from weaviate._core.definitions import data_type_of, has_any_index, properties_by_name, section
 from weaviate._core.objects import COMPARISONS, RANGES
 from weaviate._core.server_faults import has_change
-from weaviate._core.tokenization import TOKENIZERS, Analyzer, Words, like_pattern, stopwords_of
+from weaviate._core.tokenization import TOKENIZERS, Analyzer, Whole, WholeField, Words, like_pattern, stopwords_of
 from weaviate._query.conditions import by_uuids, combined, conditions, listed, with_enum_names
 from weaviate.exceptions import QueryTypeError, QueryValueError
 from weaviate.gql.where import METADATA
@@ -41,6 +41,10 @@ Simplified: TypeAlias = "JsonObject | bool"
 """A filter, or True if every object matches, or False if none does."""
 
 
+class NestedTextError(QueryValueError):
+    """The client can't compare a text in a nested object."""
+
+
 @dataclass(frozen=True, slots=True)
 class TextCondition:
     """A filter condition on a text property.
@@ -63,6 +67,11 @@ class TextCondition:
         """The definition of the property."""
         return properties_by_name(self.owner)[self.path[-1]]
 
+    @property
+    def selection(self) -> list[str]:
+        """The GraphQL fields that `texts` reads."""
+        return _selection([self.path])
+
     def texts(self, row: JsonObject) -> list[str]:
         """Return all texts that a row has at the path, flattening lists and the targets of cross-references."""
         return [text for target in _targets(row, self.path) for text in listed(target.get(self.path[-1]))]
@@ -78,7 +87,7 @@ class TextCondition:
             case "NotEqual":
                 targets = _targets(row, self.path)
                 return any(self.values.isdisjoint(listed(target.get(self.path[-1]))) for target in targets)
-            # Only the warning compares patterns. It ignores case, as the server does for words.
+            # Only the refusal compares patterns. It ignores case, as the server does for words.
             case "Like":
                 pattern = like_pattern("".join(self.values).lower())
                 return any(pattern.fullmatch(text.lower().replace("\n", " ")) for text in self.texts(row))
@@ -132,7 +141,7 @@ def compared_clauses(where: Any, operators: Collection[str] = OPERATORS) -> list
         for clause in conditions(where)
         if clause["operator"] in operators
         and clause.keys() & {"valueString", "valueText"}
-        and not isinstance(_value(clause), Words)
+        and not isinstance(first_text(clause), Words)
         and listed(clause["path"])[-1] not in METADATA
         and len(listed(clause["path"])) % 2 == 1  # other paths lack a class name, which the server reports
     ]
@@ -148,11 +157,51 @@ def _value(clause: JsonObject) -> Any:
     return clause.get("valueText", clause.get("valueString"))
 
 
+def first_text(clause: JsonObject) -> Any:
+    """Return the text of a condition, or the first of its texts. Its type says how a typed class compares it."""
+    return next(iter(listed(_value(clause))), None)
+
+
+def whole_clauses(where: Any) -> list[JsonObject]:
+    """Return the conditions of typed classes that compare texts as whole values."""
+    return [clause for clause in conditions(where) if isinstance(first_text(clause), Whole)]
+
+
+def with_assumed(clause: JsonObject, owner: JsonObject) -> JsonObject:
+    """Return a class definition that has the property of a text condition, also if the key may not read the class."""
+    name: str = listed(clause["path"])[-1]
+    if _data_type(name, owner) or "." in name:
+        return owner
+    tokenization = "field" if isinstance(first_text(clause), WholeField) else "word"
+    assumed = {"name": name, "dataType": ["text"], "tokenization": tokenization}
+    return owner | {"properties": [*listed(owner.get("properties")), assumed]}
+
+
+def split_texts(
+    clauses: Sequence[JsonObject], class_name: str, classes: Mapping[str, JsonObject]
+) -> list[TextCondition]:
+    """Return those of the `whole_clauses` whose property the server splits into words."""
+    found: list[TextCondition] = []
+    for clause in clauses:
+        name = listed(clause["path"])[-1]
+        if "." in name:
+            if isinstance(first_text(clause), WholeField):
+                continue
+            raise QueryValueError(
+                f"{name} can't be compared as a whole value, because it is in a nested object and split into words: "
+                'give it "tokenization": "field". To match words, use has_words.'
+            )
+        owner = with_assumed(clause, classes[owner_of(clause, class_name)])
+        if _is_text(clause, owner) and properties_by_name(owner)[name].get("tokenization") != "field":
+            found.append(TextCondition(clause, owner, frozenset(listed(_value(clause)))))
+    return found
+
+
 class ExactFilter:
     """Decides which objects match a validated filter when its texts are compared as whole values.
 
     `classes` maps class names to definitions. It must have the class that `owner_of` returns for each condition in
-    `compared_clauses(where)`.
+    `compared_clauses(where)`. With `only_typed`, the conditions of dicts are left to the server.
     """
 
     def __init__(
@@ -161,10 +210,13 @@ class ExactFilter:
         class_name: str,
         classes: Mapping[str, JsonObject],
         operators: Collection[str] = OPERATORS,
+        *,
+        only_typed: bool = False,
     ) -> None:
         self._where = with_enum_names(where)
-        self.texts: list[TextCondition] = []
-        for clause in compared_clauses(self._where, operators):
+        self.only_typed = only_typed
+        self.texts = split_texts(whole_clauses(self._where), class_name, classes) if only_typed else []
+        for clause in () if only_typed else compared_clauses(self._where, operators):
             owner = classes[owner_of(clause, class_name)]
             if _is_text(clause, owner):
                 self.texts.append(TextCondition(clause, owner, frozenset(listed(_value(clause)))))
@@ -180,7 +232,7 @@ class ExactFilter:
 
         def widen(text: TextCondition, is_negated: bool) -> Simplified:
             if not is_negated and text.finds_all_matches(release):
-                return text.clause
+                return _by_words(text.clause)
             return not is_negated  # the constant that keeps every object as a candidate
 
         where = self._with_texts(widen)
@@ -232,6 +284,14 @@ class ExactFilter:
         return visit(self._where, is_negated=False)
 
 
+def _by_words(clause: JsonObject) -> JsonObject:
+    """Return a typed condition as a search for candidates, which no workaround needs to correct."""
+    value = clause.get("valueText")
+    if not isinstance(first_text(clause), Whole):
+        return clause
+    return clause | {"valueText": [*map(Words, value)] if is_list(value) else Words(value)}
+
+
 def _matches(row: JsonObject, text: TextCondition, _is_negated: bool) -> bool:
     return text.matches(row)
 
@@ -268,7 +328,7 @@ def _is_text(clause: JsonObject, owner: JsonObject) -> bool:
         tokenization = properties_by_name(owner).get(name, {}).get("tokenization")
         return tokenization != "field" and tokenization in TOKENIZERS and not is_list(_value(clause))
     if "." in name:
-        raise QueryValueError(
+        raise NestedTextError(
             f"exact=True can't compare {name}, because it is in a nested object: "
             'store the text in a property of the class, or give it "tokenization": "field" and leave out exact'
         )

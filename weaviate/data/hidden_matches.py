@@ -50,9 +50,7 @@ class HiddenMatches:
         self._name = name
         self._tenant = tenant
         # The workarounds for such a filter can't check hidden objects. To delete one too early does no harm.
-        self._is_unchecked = not (deletes or connection.apis.is_local_mode) and any(
-            map(_needs_check, conditions(where))
-        )
+        self._is_unchecked = not (deletes or connection.apis.is_local_mode) and any(map(needs_check, conditions(where)))
         self.would_return = not deletes and expiry_filter(definition or {}) == "_lastUpdateTimeUnix"
         """True if the write would bring the expired matches back."""
         self.may_return = not deletes and definition is None
@@ -134,6 +132,6 @@ class HiddenMatches:
         return [row | {"__typename": name} for row in rows.values()]
 
 
-def _needs_check(clause: JsonObject) -> bool:
+def needs_check(clause: JsonObject) -> bool:
     """Return True for a condition whose index can be wrong, so that a workaround looks at its matches."""
     return clause["operator"] in {"IsNull", "WithinGeoRange"} or (property_of(clause) or "").startswith("len(")

@@ -15,8 +15,9 @@ import pickle
 import re
 import sys
 import uuid
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from decimal import Decimal
+from difflib import get_close_matches
 from enum import Enum
 from fractions import Fraction
 from functools import cache
@@ -412,7 +413,7 @@ class ArgumentChecker:
                 entries.append((key, check_item(item, f"{path}.{key}")))
             missing = [key for key in required if given.get(key) is None]
             if unknown:
-                self.leave_out(unknown, path, types, is_complete=not missing)
+                self.leave_out({key: given[key] for key in unknown}, path, types, is_complete=not missing)
             if missing:
                 raise QueryKeyError(f"{path} needs the key {missing[0]!r}")
             return object_node(entries)
@@ -425,16 +426,27 @@ class ArgumentChecker:
         checked_name(key, f"a key of {path}")
         return json_value
 
-    def leave_out(self, keys: Sequence[Any], path: str, known: Iterable[str], *, is_complete: bool) -> None:
+    def leave_out(self, keys: Mapping[Any, Any], path: str, known: Iterable[str], *, is_complete: bool) -> None:
         """Warn that the unknown `keys` of an input object are dropped from the query.
 
         Raises an error instead with `validation="schema"`, if the first key is not a string, or if `is_complete` is
         False. False means that a required key is missing, so an unknown key may be a misspelling of it.
+        Also raises for a key that resembles a known one or holds a filter, because the query would find other objects.
         """
+        names = [name.lower() for name in known]
+        for key, value in keys.items():
+            if get_close_matches(str(key).lower(), names, cutoff=0.65) or _holds_filter(value):
+                raise unknown_key(key, path, known)
         errors = [unknown_key(key, path, known) for key in keys]
         if self.validation == "schema" or not is_complete or isinstance(errors[0], QueryTypeError):
             raise errors[0]
         Warnings.unknown_query_keys("; ".join(map(str, errors)))
+
+
+def _holds_filter(value: Any) -> bool:
+    """Return True for a filter dict, a typed filter, and a list with one of them."""
+    items = value if is_list_or_tuple(value) else [value]
+    return any(is_mapping(content := getattr(item, "content", item)) and "operator" in content for item in items)
 
 
 @cache

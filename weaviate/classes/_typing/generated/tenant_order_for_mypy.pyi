@@ -104,7 +104,7 @@ class Batch(crud_batch.Batch[Usable_contra]):
     @overload
     def update_objects(
         self: Batch[NeedsNoTenant], class_name: str | type[A], changes: AnyDict | A | Objects, *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, tenant: str | None, **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
@@ -122,8 +122,9 @@ class Batch(crud_batch.Batch[Usable_contra]):
     @overload
     def update_objects(
         self: Batch[NeedsNoTenant], class_name: str | type[Untenanted], changes: AnyDict | Untenanted | Objects, *,
-        where: Where | AnyDict | Condition[Untenanted] | None = None, exact: bool = False, all_objects: bool = False,
-        uuid: UuidSource | Selectable[Untenanted] = None, tenant: str | None = None, **options: Unpack[_UpdateOptions],
+        where: Where | AnyDict | Condition[Untenanted] | None = None, exact: bool | None = None,
+        all_objects: bool = False, uuid: UuidSource | Selectable[Untenanted] = None, tenant: str | None = None,
+        **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
     def update_objects(
@@ -135,7 +136,7 @@ class Batch(crud_batch.Batch[Usable_contra]):
     @overload
     def update_objects(
         self: Batch[MultiTenant], class_name: str | type[A], changes: AnyDict | A | Objects, *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
         **options: Unpack[ClosedFileOptions],
@@ -151,50 +152,50 @@ class Batch(crud_batch.Batch[Usable_contra]):
     @overload
     def delete_objects(
         self: Batch[NeedsNoTenant], class_name: str | type[A], where: Where | AnyDict | Condition[A],
-        output: str = "minimal", dry_run: bool = False, *, tenant: str | None, all: bool = False,
-        exact: bool = False,
+        output: str = "minimal", dry_run: bool = False, *, tenant: str | None, all: bool | None = None,
+        exact: bool | None = None,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
         self: Batch[NeedsNoTenant], class_name: str | type[A],
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization], output: str = "minimal",
-        dry_run: bool = False, *, tenant: str | None, all: bool = False, exact: Literal[True],
+        dry_run: bool = False, *, tenant: str | None, all: bool | None = None, exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
         self: Batch[NeedsNoTenant], class_name: str | type[A], where: Where | AnyDict | Condition[A],
-        output: str, dry_run: bool, tenant: str | None, *, all: bool = False, exact: bool = False,
+        output: str, dry_run: bool, tenant: str | None, *, all: bool | None = None, exact: bool | None = None,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
         self: Batch[NeedsNoTenant], class_name: str | type[A],
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization], output: str, dry_run: bool,
-        tenant: str | None, *, all: bool = False, exact: Literal[True],
+        tenant: str | None, *, all: bool | None = None, exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
         self: Batch[NeedsNoTenant], class_name: str | type[Untenanted], where: Where | AnyDict | Condition[Untenanted],
-        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
-        exact: bool = False,
+        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool | None = None,
+        exact: bool | None = None,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
         self: Batch[NeedsNoTenant], class_name: str | type[Untenanted],
         where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization],
-        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
+        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool | None = None,
         exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
         self: Batch[MultiTenant], class_name: str | type[A], where: Where | AnyDict | Condition[A],
-        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
-        exact: bool = False,
+        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool | None = None,
+        exact: bool | None = None,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
         self: Batch[MultiTenant], class_name: str | type[A],
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization], output: str = "minimal",
-        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: Literal[True],
+        dry_run: bool = False, tenant: str | None = None, *, all: bool | None = None, exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
 
 class Reference(crud_references.Reference[Usable_contra]):
@@ -479,7 +480,7 @@ class AsyncBatch(batch.AsyncBatch[Usable_contra]):
     @overload
     async def update_objects(
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[A], changes: AnyDict | A | AsyncObjects, *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, tenant: str | None, **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
@@ -498,7 +499,7 @@ class AsyncBatch(batch.AsyncBatch[Usable_contra]):
     async def update_objects(
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[Untenanted],
         changes: AnyDict | Untenanted | AsyncObjects, *, where: Where | AnyDict | Condition[Untenanted] | None = None,
-        exact: bool = False, all_objects: bool = False, uuid: UuidSource | Selectable[Untenanted] = None,
+        exact: bool | None = None, all_objects: bool = False, uuid: UuidSource | Selectable[Untenanted] = None,
         tenant: str | None = None, **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
@@ -512,7 +513,7 @@ class AsyncBatch(batch.AsyncBatch[Usable_contra]):
     @overload
     async def update_objects(
         self: AsyncBatch[MultiTenant], class_name: str | type[A], changes: AnyDict | A | AsyncObjects, *,
-        where: Where | AnyDict | Condition[A] | None = None, exact: bool = False, all_objects: bool = False,
+        where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
         **options: Unpack[ClosedFileOptions],
@@ -528,50 +529,50 @@ class AsyncBatch(batch.AsyncBatch[Usable_contra]):
     @overload
     async def delete_objects(
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[A], where: Where | AnyDict | Condition[A],
-        output: str = "minimal", dry_run: bool = False, *, tenant: str | None, all: bool = False,
-        exact: bool = False,
+        output: str = "minimal", dry_run: bool = False, *, tenant: str | None, all: bool | None = None,
+        exact: bool | None = None,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[A],
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization], output: str = "minimal",
-        dry_run: bool = False, *, tenant: str | None, all: bool = False, exact: Literal[True],
+        dry_run: bool = False, *, tenant: str | None, all: bool | None = None, exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[A], where: Where | AnyDict | Condition[A],
-        output: str, dry_run: bool, tenant: str | None, *, all: bool = False, exact: bool = False,
+        output: str, dry_run: bool, tenant: str | None, *, all: bool | None = None, exact: bool | None = None,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[A],
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization], output: str, dry_run: bool,
-        tenant: str | None, *, all: bool = False, exact: Literal[True],
+        tenant: str | None, *, all: bool | None = None, exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[Untenanted],
         where: Where | AnyDict | Condition[Untenanted], output: str = "minimal", dry_run: bool = False,
-        tenant: str | None = None, *, all: bool = False, exact: bool = False,
+        tenant: str | None = None, *, all: bool | None = None, exact: bool | None = None,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[Untenanted],
         where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization],
-        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
+        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool | None = None,
         exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
         self: AsyncBatch[MultiTenant], class_name: str | type[A], where: Where | AnyDict | Condition[A],
-        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool = False,
-        exact: bool = False,
+        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool | None = None,
+        exact: bool | None = None,
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
         self: AsyncBatch[MultiTenant], class_name: str | type[A],
         where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization], output: str = "minimal",
-        dry_run: bool = False, tenant: str | None = None, *, all: bool = False, exact: Literal[True],
+        dry_run: bool = False, tenant: str | None = None, *, all: bool | None = None, exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
 
 class AsyncReference(data.AsyncReference[Usable_contra]):
