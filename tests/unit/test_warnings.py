@@ -27,7 +27,6 @@ UNCODED = [
     (DeprecationWarning, _Warnings.beacon_without_class, ("weaviate://localhost/1",)),
     (RuntimeWarning, _Warnings.batch_restarted, ()),
     (RuntimeWarning, _Warnings.weaviate_client_installed, ("3.26.7",)),
-    (UserWarning, _Warnings.filter_replaced, ()),
 ]
 
 

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import references_of, section
-from weaviate._query.class_stage import check_request
 from weaviate._query.conditions import (
     by_uuids,
     combined,
@@ -24,7 +23,7 @@ from weaviate._query.conditions import (
     sort_key,
 )
 from weaviate._query.look_ups import FEW, UUID, NoAnswerError, uuids_of
-from weaviate._query.staged_query import INVALID_QUERY, StagedQuery, answer_to
+from weaviate._query.staged_query import StagedQuery, answer_to
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate._server.catalog import Catalog
 from weaviate._server.hidden_expiry import Expiry, current_expiry
@@ -241,19 +240,28 @@ class LivingObjects(Workaround):
         return (yield from rows_of(request.changed(limit=most - request.offset)))
 
 
-class ShownExpiry(Workaround[StagedQuery, JsonObject]):
-    """Warn in local mode if a server would answer a query with expired objects, once there are any."""
+class ExpiryByName(Workaround[StagedQuery, JsonObject]):
+    """Give `LivingObjects` the time to live of the classes that a user's query names by a string.
 
-    name = "expired objects in local mode"
+    A query that filters by the date of the time to live says itself which objects it wants. Jobs skip this stage,
+    because their counts must match what is stored.
+    Cost: a lookup of the class definition, once a minute.
+    """
+
+    name = "expired objects of a class name"
+    faults = (server_faults.EXPIRED_OBJECTS,)
+
+    def applies(self, query: StagedQuery) -> bool:
+        return not query.is_typed
 
     def run(self, query: StagedQuery) -> StageFlow[JsonObject]:
-        with suppress(*INVALID_QUERY):
-            for request in [each for _, each in query.classes() if each.kind in LivingObjects.kinds]:
-                check_request(query, request)
+        expiring: dict[str, JsonObject] = {}
+        for _, request in query.classes():
+            if request.kind in LivingObjects.kinds:
                 expiry = yield from current_expiry(self.server.connection, request.class_name, {})
-                has_rule = request.declared is not None or _reads_class_anyway(request)
-                if expiry and not has_rule and expiry.start not in map(property_of, conditions(request.where)):
-                    expiry.warn_if_shown(request.kind, request.arguments, {each.name for each in request.fields})
+                if expiry and expiry.start not in map(property_of, conditions(request.where)):
+                    expiring[request.name] = expiry.definition
+        query.expiring = expiring or None
         return (yield from answer_to(query))
 
 
