@@ -20,6 +20,15 @@ FIRST_WITH_NOT = (1, 33)
 
 NEGATIONS = frozenset({"ContainsNone", "Not", "NotEqual"})
 
+OPPOSITES = {
+    "Equal": "NotEqual",
+    "NotEqual": "Equal",
+    "LessThan": "GreaterThanEqual",
+    "LessThanEqual": "GreaterThan",
+    "GreaterThan": "LessThanEqual",
+    "GreaterThanEqual": "LessThan",
+}
+
 VALUE_KEYS = {"date": "valueDate", "int": "valueInt", "number": "valueNumber"}
 """The data types that the server can sort by an index, each with the key for its values in a filter."""
 
@@ -198,6 +207,11 @@ def has_unknown_keys(where: Any) -> bool:
         return False
     parts = [*listed(where.get("operands")), *filter(is_object, where.values())]
     return not where.keys() <= _KNOWN_KEYS or any(map(has_unknown_keys, parts))
+
+
+def has_doubtful_index(clause: JsonObject) -> bool:
+    """Return True for a condition whose index can be wrong, so that a workaround looks at its matches."""
+    return clause.get("operator") in {"IsNull", "WithinGeoRange"} or (property_of(clause) or "").startswith("len(")
 
 
 def lone_range(where: Any) -> JsonObject | None:

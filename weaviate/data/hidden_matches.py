@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import expiry_filter, has_tenants, section
-from weaviate._query.conditions import conditions, listed, property_of
+from weaviate._query.conditions import conditions, has_doubtful_index, listed
 from weaviate._query.stages import QueryApi
 from weaviate._server.catalog import Catalog
 from weaviate._server.replicas import ComparisonRefusedError
@@ -50,7 +50,8 @@ class HiddenMatches:
         self._name = name
         self._tenant = tenant
         # The workarounds for such a filter can't check hidden objects. To delete one too early does no harm.
-        self._is_unchecked = not (deletes or connection.apis.is_local_mode) and any(map(needs_check, conditions(where)))
+        is_doubtful = any(map(has_doubtful_index, conditions(where)))
+        self._is_unchecked = is_doubtful and not (deletes or connection.apis.is_local_mode)
         self.would_return = not deletes and expiry_filter(definition or {}) == "_lastUpdateTimeUnix"
         """True if the write would bring the expired matches back."""
         self.may_return = not deletes and definition is None
@@ -130,8 +131,3 @@ class HiddenMatches:
         tenant = self._tenant if has_tenants(definition or {}) else None  # the target's class may have no tenants
         rows = yield from self._read(name, tenant, uuids, paths)
         return [row | {"__typename": name} for row in rows.values()]
-
-
-def needs_check(clause: JsonObject) -> bool:
-    """Return True for a condition whose index can be wrong, so that a workaround looks at its matches."""
-    return clause["operator"] in {"IsNull", "WithinGeoRange"} or (property_of(clause) or "").startswith("len(")

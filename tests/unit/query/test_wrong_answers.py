@@ -17,19 +17,17 @@ USES = {
     "create": lambda client, date: client.data_object.create({"at": date}, "Event"),
     "update": lambda client, date: client.data_object.update({"times": [date]}, "Event", UUID),
     "import": lambda client, date: client.batch.import_objects([{"at": date}], "Event"),
-    "filter": lambda client, date: client.query.get("Event", ["at"]).with_where(before(datetime.fromisoformat(date))),
-    "raw": lambda client, date: client.query.raw(
-        f'{{ Get {{ Event(where: {{path: "at", operator: LessThan, valueDate: "{date}"}}) {{ at }} }} }}'
-    ),
     "filter by text": lambda client, date: client.query.get("Event", ["at"]).with_where(
         {"path": ["at"], "operator": "LessThan", "valueText": date}
     ),
     "raw boost": lambda client, date: client.query.raw(
         "{ Get { Event(boost: {conditions: [{filter: "
-        f'{{path: "at", operator: LessThan, valueText: "{date}"}}'
+        f'{{path: "at", operator: LessThan, valueDate: "{date}"}}'
         "}]}) { at } } }"
     ),
-    "delete": lambda client, date: client.batch.delete_objects("Event", before(date)),
+    "boost": lambda client, date: client.query.get("Event", ["at"]).with_boost(
+        {"conditions": [{"filter": before(date)}]}
+    ),
 }
 
 

@@ -1,47 +1,81 @@
-"""Ranges of dates beside dates before 1678 or after 2261, such as 9999-12-31 for "never"."""
+"""Ranges of dates beside "far" dates: those before 1678 or after 2261, such as 9999-12-31 for "never"."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING, Any
 
+from weaviate._core.definitions import expiry_filter, has_tenants
 from weaviate._core.objects import COMPARISONS, RANGES, date_nanoseconds
-from weaviate._core.server_faults import FAR_DATE, is_far_date, nearest_indexed_date
+from weaviate._core.server_faults import FAR_DATE, USUAL_DAYS, is_far_date, nearest_indexed_date, overflowed
 from weaviate._core.time_to_live import TIMESTAMPS
 from weaviate._query.class_request import ALL_KINDS
 from weaviate._query.conditions import (
+    FIRST_WITH_NOT,
+    OPPOSITES,
+    by_uuids,
     combined,
     condition,
     conditions,
+    has_doubtful_index,
+    has_unknown_keys,
     is_name,
     listed,
-    property_of,
+    needs_value,
     read_whole,
     replaced,
+    required_filters,
+    signed_conditions,
     sort_key,
 )
-from weaviate._query.look_ups import NoAnswerError
+from weaviate._query.exact_texts import TextCondition
+from weaviate._query.look_ups import UUID, LookUps, NoAnswerError, uuids_of
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate.exceptions import QueryValueError
+from weaviate.search.fields import EnumName
 
 if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest
+    from collections.abc import Sequence
+
+    from weaviate._query.class_request import ClassRequest, Rows
     from weaviate._query.staged_query import StageFlow
     from weaviate._query.workaround import WorkaroundFlow
     from weaviate.types import JsonObject
 
 _SAMPLE = 100
-_MOST_DATES = 10
-_USUAL = ["0001-01-01T00:00:00Z", *(f"9999-12-31T{time}Z" for time in ("00:00:00", "23:59:59", "23:59:59.999999"))]
+_MOST_DATES = 100
+_COMMON = ("0001-01-01T00:00:00Z", *(f"9999-12-31T{time}Z" for time in ("00:00:00", "23:59:59", "23:59:59.999999")))
+"""The far dates that programs store for "always" and "never". A write that can't ask the server assumes these."""
+
+
+@dataclass
+class _StoredDates:
+    """The far dates that were found in a property."""
+
+    dates: set[str] = field(default_factory=set[str])
+    is_list: bool = False
+    is_complete: bool = True
+    """False if the property is a list, and more objects would have to be read than the server lists."""
+    is_assumed: bool = False
+
+    def add(self, rows: Rows, name: str) -> bool:
+        """Add the far dates of some rows, and return True if one of them is new."""
+        before = len(self.dates)
+        self.dates.update(date for row in rows for date in listed(row.get(name)) if is_far_date(date))
+        self.is_list |= any(isinstance(row.get(name), list) for row in rows)
+        return len(self.dates) > before
 
 
 class FarDates(Workaround):
     """Correct a range whose limit is a far date, and any range beside stored far dates.
 
     Symptom: the index has 64-bit nanoseconds, so 9999-12-31 counts as a day in 1816. Equal is right all the same.
-    Remedy: move a far limit to the edge of the index. Ask for the stored far dates, and include or exclude each by Equal.
+    Remedy: move a far limit to the edge of the index. Ask for the stored far dates, and include or exclude each by
+    Equal. A list or a cross-reference can have a far date beside others, so such objects are read and named by uuid.
     Cost: one lookup for each property, which a read caches. Beyond 100 matches, a write has the server sort them twice.
-    Limit: a read sees only far dates that count as days before 1900, such as 0001-01-01, 3000-01-01 and 9999-12-31.
-    Lists of dates can stay wrong, and dates behind a cross-reference do.
+    Limit: only reading all objects would show a far date that counts as one of the `USUAL_DAYS`, such as 2500-01-01.
+    A read can misplace it. A write checks its matches, so it never reaches such an object wrongly, but can miss it.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/objects.go#L666
     """
 
     name = "dates before 1678 or after 2261"
@@ -50,65 +84,190 @@ class FarDates(Workaround):
     triggers = RANGES
 
     def applies(self, request: ClassRequest) -> bool:
-        return bool(self._ranges(request))
+        return not self.server.connection.apis.is_local_mode and bool(_ranges(request.where))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        ranges = self._ranges(request)
-        near = [(clause, _with_near_limit(clause)) for clause in ranges]
-        where = replaced(request.where, near)
-        stored: dict[str, list[str]] = {}
-        for name in {property_of(clause) or "" for clause in ranges}:
-            # 9999-12-31 and 0001-01-01 count as days before 1900, so this finds them also if the filter misses them.
-            early = condition(name, "LessThan", valueDate="1900-01-01T00:00:00Z")
-            has_value = combined("Or", early, condition(name, "GreaterThanEqual", valueDate=early["valueDate"]))
-            is_positive = where in [right for _, right in near]
-            candidates = combined("Or", early, where if is_positive else combined("And", where, has_value))
-            if not is_name(name):
-                stored[name] = []
-            elif request.kind == "Write":
-                stored[name] = yield from self._far_dates(name, candidates)
-            else:  # sorting the matches would be slow, so a read asks only for the early days, once a minute
-                catalog, key = (
-                    self.server.query.context.catalog,
-                    ("far", request.class_name, request.arguments.get("tenant"), name),
-                )
-                known = catalog.recall(key)
-                stored[name] = known.value if known.is_current else (yield from self._far_dates(name, early))
-                if not known.is_current:
-                    catalog.keep(key, stored[name])
-        right = [(clause, _beside(clause, stored[property_of(clause) or ""])) for clause in ranges]
-        changed = [(clause, new) for clause, new in right if new is not clause]
-        return (yield from rows_of(request.changed(where=replaced(request.where, changed))))
+        by_path: dict[tuple[str, ...], _StoredDates] = {}
+        replacements: list[tuple[JsonObject, JsonObject]] = []
+        for clause, _ in _ranges(request.where):
+            path = tuple(listed(clause["path"]))
+            if path not in by_path:
+                by_path[path] = yield from self._stored_dates(request, [*path])
+            right = yield from self._corrected(request, clause, by_path[path])
+            if right is not clause:
+                replacements.append((clause, right))
+        if replacements:
+            request = request.changed(where=replaced(request.where, replacements))
+        if request.kind == "Write" and not all(each.is_complete for each in by_path.values()):
+            request = replace(request, is_provisional=True)  # the caller asks again, with the uuids of one request
+        return (yield from rows_of(request))
 
-    def _ranges(self, request: ClassRequest) -> list[JsonObject]:
-        may_ask = not self.server.connection.apis.is_local_mode
-        return [
-            clause
-            for clause in conditions(request.where)
-            if clause.get("operator") in RANGES
-            and date_nanoseconds(clause.get("valueDate")) is not None
-            and listed(clause.get("path"))[-1] not in TIMESTAMPS
-            and (may_ask or is_far_date(clause["valueDate"]))
-        ]
+    # Finding the far dates
 
-    def _far_dates(self, name: str, where: JsonObject) -> StageFlow[list[str]]:
-        """Return the different far dates that the matches of a filter have in a property."""
+    def _stored_dates(self, request: ClassRequest, path: list[str]) -> StageFlow[_StoredDates]:
+        """Return the far dates of the property at `path` that can make the filter wrong."""
+        name, is_write = path[-1], request.kind == "Write"
+        assumed = _StoredDates({*_COMMON} if is_write else set(), is_assumed=True)
+        if not is_name(name):  # the server can't sort by a date in a nested object
+            return assumed
+        owner = yield from self._owner(request, path)
+        if not is_write:
+            return (yield from _cached_dates(owner, name))
         try:
-            rows, limit = yield from self.server.first_rows(name, _SAMPLE, where=read_whole(where))
-            found = {date for row in rows if is_far_date(date := row[name])}
-            for order in ("desc", "asc") if len(rows) == limit and isinstance(rows[0][name], str) else ():
-                key = sort_key(name, order)  # with two keys, the server compares the stored dates, not their index
-                while len(found) <= _MOST_DATES:
-                    rest = combined("And", where, *(condition(name, "NotEqual", valueDate=date) for date in found))
-                    rows = yield from self.server.rows(name, where=rest, sort=[key, key], limit=1)
-                    if not (rows and is_far_date(rows[0][name]) and rows[0][name] not in found):
-                        break
-                    found.add(rows[0][name])
+            if request.among is not None and len(path) == 1:
+                return (yield from _dates_among(owner, name, request.among))
+            may_expire = bool(expiry_filter((yield from owner.recent_class(owner.class_name))))
+            where = combined("Or", _unusual_days(name), _candidates(request.where, path))
+            return (yield from _find_dates(owner, name, where, may_expire=may_expire))
         except NoAnswerError:  # a key without read_collections may delete by a filter, but not query by one
-            return _USUAL
-        if len(found) > _MOST_DATES:
-            raise QueryValueError(f"Weaviate {FAR_DATE.about(name)} Or select the objects in Python, by their uuids.")
-        return sorted(found)
+            return assumed
+
+    def _owner(self, request: ClassRequest, path: list[str]) -> StageFlow[LookUps]:
+        """Return the lookups for the class that has the property at `path`."""
+        if len(path) == 1:
+            return self.server
+        tenant = request.arguments.get("tenant")
+        if tenant and not has_tenants((yield from self.server.recent_class(path[-2]))):
+            tenant = None
+        return LookUps(self.server.query, request.kind, path[-2], tenant)
+
+    # Correcting a range
+
+    def _corrected(self, request: ClassRequest, clause: JsonObject, stored: _StoredDates) -> StageFlow[JsonObject]:
+        """Return a filter that means the range `clause`, although objects have the `stored` far dates."""
+        misplaced = [date for date in sorted(stored.dates) if _is_misplaced(date, clause)]
+        added = [_compared(clause, "Equal", date) for date in misplaced if _is_inside(date, clause)]
+        outside = [date for date in misplaced if not _is_inside(date, clause)]
+        right = _with_near_limit(clause)
+        if outside:
+            right = combined("And", right, *(self._without(request, clause, date) for date in outside))
+        has_several = stored.is_list or len(listed(clause["path"])) > 1
+        if outside and has_several and not stored.is_assumed:
+            uuids = yield from self._matches_by_other_dates(request, clause, outside)
+            added += [by_uuids(uuids)] if uuids else []
+        return combined("Or", right, *added) if added else right
+
+    def _without(self, request: ClassRequest, clause: JsonObject, date: str) -> JsonObject:
+        """Return a filter for the objects that don't have a date at the path of `clause`."""
+        if len(listed(clause["path"])) == 1:
+            return _compared(clause, "NotEqual", date)
+        # Behind a cross-reference, NotEqual would match if any one target has another date.
+        if self.server.release < FIRST_WITH_NOT:
+            raise _refusal(request.class_name, clause["path"], f"it has {date}, which only Weaviate 1.33 can exclude")
+        return combined("Not", _compared(clause, "Equal", date))
+
+    def _matches_by_other_dates(
+        self, request: ClassRequest, clause: JsonObject, excluded: Sequence[str]
+    ) -> StageFlow[list[str]]:
+        """Return the uuids of the objects that have one of the `excluded` dates, and another that is in the range."""
+        where = combined("Or", *(_with_another_date(clause, date) for date in excluded))
+        if request.among is not None:
+            where = combined("And", where, by_uuids(request.among))
+        values = TextCondition(clause, {}, frozenset())
+        rows, limit = yield from self.server.first_rows(" ".join([*values.selection, UUID]), where=where)
+        if len(rows) == limit and request.among is None:
+            raise _refusal(request.class_name, clause["path"], f"{limit:,} objects have such a date beside another")
+        return uuids_of(row for row in rows if any(_is_inside(date, clause) for date in values.texts(row)))
+
+
+def _cached_dates(server: LookUps, name: str) -> StageFlow[_StoredDates]:
+    """Return the far dates for a read, which asks only once a minute. Checking its matches would be slow."""
+    may_expire = bool(expiry_filter(server.cached_class(server.class_name)))
+    return server.cached(("far dates", name), _find_dates(server, name, _unusual_days(name), may_expire=may_expire))
+
+
+def _dates_among(server: LookUps, name: str, uuids: Sequence[str]) -> StageFlow[_StoredDates]:
+    stored = _StoredDates()
+    if uuids:
+        stored.add((yield from server.rows(name, where=by_uuids(uuids), limit=len(uuids))), name)
+    return stored
+
+
+def _find_dates(server: LookUps, name: str, where: JsonObject, *, may_expire: bool) -> StageFlow[_StoredDates]:
+    """Return the far dates of all matches of a filter, each of which has a value for the property `name`."""
+    stored = _StoredDates()
+
+    def add_page(sort: list[JsonObject] | None) -> StageFlow[tuple[bool, bool]]:
+        """Read matches that have none of the known dates. Return (has_new_dates, may_have_more_matches)."""
+        rest = [condition(name, "NotEqual", valueDate=date) for date in sorted(stored.dates)]
+        rows, limit = yield from server.first_rows(name, _SAMPLE, where=combined("And", where, *rest), sort=sort)
+        is_new = stored.add(rows, name)
+        if len(stored.dates) > _MOST_DATES:
+            raise _refusal(server.class_name, name, f"it has more than {_MOST_DATES} of them")
+        return is_new, len(rows) == limit or may_expire  # expired objects are dropped from a page
+
+    # Without a sort, the server reads only one page, however many objects have the same far date.
+    is_new, has_more = yield from add_page(None)
+    while is_new and has_more and not stored.is_list:
+        is_new, has_more = yield from add_page(None)
+    if has_more and stored.is_list:  # lists sort by their first item, and NotEqual would hide their other items
+        rows, limit = yield from server.first_rows(name, where=read_whole(where))
+        stored.add(rows, name)
+        stored.is_complete = len(rows) < limit
+    elif has_more:
+        for order in ("desc", "asc"):
+            key = sort_key(name, order)  # with two keys, the server compares the stored dates, and not their index
+            is_new = has_more = True
+            while is_new and has_more:
+                is_new, has_more = yield from add_page([key, key])
+    return stored
+
+
+def _unusual_days(name: str) -> JsonObject:
+    """Return a filter for the days that few real dates have. Most far dates count as one of them."""
+    first, end = USUAL_DAYS
+    return combined(
+        "Or", condition(name, "LessThan", valueDate=first), condition(name, "GreaterThanEqual", valueDate=end)
+    )
+
+
+def _candidates(where: JsonObject, path: list[str]) -> JsonObject:
+    """Return a filter for all objects that a write could reach by a misplaced date at `path`.
+
+    It is a filter on the class that has the property.
+    """
+    ranges = [(clause, is_negated) for clause, is_negated in _ranges(where) if listed(clause["path"]) == path]
+    near = [(clause, _with_near_limit(clause) | {"path": path[-1:]}) for clause, _ in ranges]
+    # Below Not, the objects on the other side of the limit match.
+    sides = [
+        side | {"operator": EnumName(OPPOSITES[side["operator"]])} if is_negated else side
+        for (_, side), (_, is_negated) in zip(near, ranges, strict=True)
+    ]
+    if len(path) > 1:
+        return combined("Or", *sides)
+    required = [replaced(each, near) for each in required_filters(where) if _is_final(each, path)]
+    if any(needs_value(each, path[0]) for each in required):
+        return combined("And", *required)
+    return combined("And", *required, combined("Or", *sides))
+
+
+def _is_final(where: JsonObject, path: list[str]) -> bool:
+    """Return True if no workaround adds matches to a filter, except for the far dates at `path`."""
+    has_other_dates = any(listed(clause["path"]) != path for clause, _ in _ranges(where))
+    return not (has_other_dates or any(map(has_doubtful_index, conditions(where))))
+
+
+def _ranges(where: Any) -> list[tuple[JsonObject, bool]]:
+    """Return (condition, is_negated) for each range on a property of the type date."""
+    return [
+        (clause, is_negated)
+        for clause, is_negated in signed_conditions(where)
+        if clause.get("operator") in RANGES
+        and date_nanoseconds(clause.get("valueDate")) is not None
+        and len(path := listed(clause.get("path"))) % 2 == 1  # other paths lack a class name, which the server reports
+        and path[-1] not in TIMESTAMPS
+        and not has_unknown_keys(clause)
+    ]
+
+
+def _compared(clause: JsonObject, operator: str, date: str) -> JsonObject:
+    return clause | {"operator": EnumName(operator), "valueDate": date}
+
+
+def _with_another_date(clause: JsonObject, date: str) -> JsonObject:
+    """Return a filter for the objects that have both this date and another at the path of `clause`."""
+    others = combined("Or", _compared(clause, "LessThan", date), _compared(clause, "GreaterThan", date))
+    return combined("And", _compared(clause, "Equal", date), others)
 
 
 def _with_near_limit(clause: JsonObject) -> JsonObject:
@@ -116,11 +275,20 @@ def _with_near_limit(clause: JsonObject) -> JsonObject:
     return clause | {"valueDate": nearest_indexed_date(limit)} if is_far_date(limit) else clause
 
 
-def _beside(clause: JsonObject, stored: list[str]) -> JsonObject:
-    """Return a range that is right although objects have the `stored` far dates."""
-    name, limit = property_of(clause) or "", date_nanoseconds(clause["valueDate"])
-    inside = [date for date in stored if COMPARISONS[clause["operator"]](date_nanoseconds(date), limit)]
-    right = _with_near_limit(clause)
-    if outside := [condition(name, "NotEqual", valueDate=date) for date in stored if date not in inside]:
-        right = combined("And", right, *outside)
-    return combined("Or", right, *(condition(name, "Equal", valueDate=date) for date in inside)) if inside else right
+def _is_inside(date: str, clause: JsonObject) -> bool:
+    return bool(COMPARISONS[clause["operator"]](date_nanoseconds(date), date_nanoseconds(clause["valueDate"])))
+
+
+def _is_misplaced(date: str, clause: JsonObject) -> bool:
+    """Return True if the range with a near limit is wrong about a far date, with the overflow or after a fix of it."""
+    compare = COMPARISONS[clause["operator"]]
+    instant, limit = date_nanoseconds(date) or 0, date_nanoseconds(_with_near_limit(clause)["valueDate"])
+    return {compare(overflowed(instant), limit), compare(instant, limit)} != {_is_inside(date, clause)}
+
+
+def _refusal(class_name: str, path: str | list[str], cause: str) -> QueryValueError:
+    return QueryValueError(
+        f"{class_name}: the range on {'.'.join(listed(path))} would match other objects, because Weaviate compares "
+        f"dates before 1678 or after 2261 wrongly, and {cause}. Store such dates as numbers, or compare them in "
+        "Python. To send the filter as it is, use client.with_options(repairs=False)."
+    )

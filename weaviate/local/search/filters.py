@@ -19,6 +19,7 @@ from weaviate._core.definitions import (
     measured_property,
 )
 from weaviate._core.objects import COMPARISONS, RANGES, meters_between
+from weaviate._core.server_faults import USUAL_DAYS, overflowed
 from weaviate._core.tokenization import Analyzer, like_pattern
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import excerpt, objects, parse_uuid, sequence
@@ -352,13 +353,14 @@ class Evaluation:
     def note_far_dates(self, clause: WhereClause, index: TermIndex, term: int, found: set[int]) -> None:
         """Record a `FAR_DATE` warning if a real server's matches for a date range filter would differ from `found`.
 
-        A server indexes dates as 64-bit nanoseconds, which overflow before the year 1678 and after 2262.
+        A server indexes dates as 64-bit nanoseconds, which overflow before the year 1678 and after 2262. The client
+        corrects that, except for the stored dates that overflow into `USUAL_DAYS`.
         """
         dates = index.terms.values
-        if clause.operator in RANGES and any(each != overflowed(each) for each in (term, *dates[:1], *dates[-1:])):
+        if clause.operator in RANGES and any(each != overflowed(each) for each in (*dates[:1], *dates[-1:])):
             name = clause.path[0]
-            wrong = self.partition.index(f"int64 {name}", lambda stored: map(overflowed, index.terms_of(stored)))
-            if self.compared(clause, wrong, [overflowed(term)]) != found:
+            wrong = self.partition.index(f"int64 {name}", lambda stored: map(_as_a_client_sees, index.terms_of(stored)))
+            if self.compared(clause, wrong, [term]) != found:
                 self.store.note_fault(server_faults.FAR_DATE, name)
 
     def combined(self, operator: str, results: list[set[int]]) -> set[int]:
@@ -574,9 +576,10 @@ def _indexes_of(clause: WhereClause) -> set[tuple[str, str]]:
     return {index for operand in clause.operands for index in _indexes_of(operand)}
 
 
-def overflowed(instant: int) -> int:
-    """Wrap a time in nanoseconds around to a signed 64-bit integer, as a server's indexes do."""
-    return (instant + 2**63) % 2**64 - 2**63
+def _as_a_client_sees(instant: int) -> int:
+    """Return the time by which a stored date is compared on a real server, after the client's workaround."""
+    first, end = map(nanoseconds, USUAL_DAYS)
+    return overflowed(instant) if first <= overflowed(instant) < end else instant
 
 
 def _missing_index(name: str, setting: str = "indexFilterable of the property") -> Refusal:

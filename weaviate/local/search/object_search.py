@@ -16,7 +16,7 @@ from weaviate.local.expiry import has_expired
 from weaviate.local.json_values import objects, sequence
 from weaviate.local.objects.property_values import nanoseconds
 from weaviate.local.search import bm25, grouping
-from weaviate.local.search.filters import Evaluation, overflowed, parse_filter
+from weaviate.local.search.filters import Evaluation, parse_filter
 from weaviate.local.search.hybrid import autocut, explained, hybrid_argument
 from weaviate.local.search.near import check_certainty, check_targets, near_argument, vector_search
 from weaviate.local.search.result_rows import (
@@ -393,4 +393,4 @@ def _far_dates(name: str, stored: StoredObject) -> tuple[int, ...]:
     if text is None or "1678" <= text < "2262":
         return ()
     instant = nanoseconds(text)
-    return () if instant == overflowed(instant) else (instant,)
+    return () if instant == server_faults.overflowed(instant) else (instant,)
