@@ -33,6 +33,15 @@ def objects_of(answer: JsonObject) -> list[JsonObject]:
     return section(answer, "results").get("objects") or []
 
 
+def deleted_objects(answer: JsonObject) -> list[JsonObject]:
+    return [item for item in objects_of(answer) if item.get("status") == "SUCCESS"]
+
+
+def untried(answer: JsonObject) -> int:
+    """Return the number of matches that were neither deleted nor failed, because they lie beyond the server's limit."""
+    return count_of(answer, "matches") - count_of(answer, "successful") - count_of(answer, "failed")
+
+
 def _attempted(answer: JsonObject) -> int:
     """Return the number of matches that the server tried to delete in one request, which is at most its limit."""
     return min(count_of(answer, "matches"), count_of(answer, "limit") or count_of(answer, "matches"))

@@ -429,9 +429,9 @@ class ArgumentChecker:
     def leave_out(self, keys: Mapping[Any, Any], path: str, known: Iterable[str], *, is_complete: bool) -> None:
         """Warn that the unknown `keys` of an input object are dropped from the query.
 
-        Raises an error instead with `validation="schema"`, if the first key is not a string, or if `is_complete` is
-        False. False means that a required key is missing, so an unknown key may be a misspelling of it.
-        Also raises for a key that resembles a known one or holds a filter, because the query would find other objects.
+        Raises an error instead for a key that resembles a known one or holds a filter, because the query would find
+        other objects without it. Also raises with `validation="schema"`, if the first key is not a string, or if
+        `is_complete` is False. False means that a required key is missing, which an unknown key may misspell.
         """
         names = [name.lower() for name in known]
         for key, value in keys.items():

@@ -184,7 +184,7 @@ def test_all_parts_together_keep_the_limit_of_the_server():
             return answer(200, body, **response.headers)
 
     with depots(LowLimit(), query_api="graphql") as client:
-        results = client.batch.delete_objects("Depot", among(UUIDS))["results"]
+        results = client.batch.delete_objects("Depot", among(UUIDS), all=False)["results"]
 
         assert (results["matches"], results["successful"], results["failed"]) == (90, 50, 0)
         assert len(stored(client, "Depot")) == 40

@@ -251,9 +251,10 @@ def _small_pages(monkeypatch):
 
 @pytest.mark.usefixtures("_small_pages")
 @pytest.mark.parametrize(
-    ("options", "listed", "deleted"), [({}, 3, 3), ({"all": True}, 6, 6), ({"all": True, "dry_run": True}, 3, 0)]
+    ("options", "listed", "deleted"),
+    [({}, 6, 6), ({"all": False}, 3, 3), ({"all": True}, 6, 6), ({"all": True, "dry_run": True}, 3, 0)],
 )
-def test_an_exact_delete_stops_at_the_server_s_limit_unless_all_are_wanted(options, listed, deleted):
+def test_an_exact_delete_stops_at_the_server_s_limit_only_on_request(options, listed, deleted):
     notes = Notes(["sea"] * 6, settings=Settings(maximum_results=3))
 
     assert notes.delete(SEA, exact=True, output="verbose", **options) == list(range(deleted))

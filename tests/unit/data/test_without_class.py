@@ -5,7 +5,7 @@ import warnings
 import httpx
 import pytest
 
-from tests.support.stand_ins import client_of
+from tests.support.stand_ins import client_by, client_of
 
 A, B = (f"0000000{number}-1111-4111-8111-000000000001" for number in (1, 2))
 BEACON = "weaviate://localhost"
@@ -35,11 +35,12 @@ def warned():
     ],
 )
 def test_an_object(call, method, query, status, warned):
-    client, server = client_of(httpx.Response(status, json={}))
+    client, server = client_by(lambda sent: httpx.Response(200 if sent.method == "GET" else status, json={}))
 
     call(client.data_object)
 
-    (request,) = server.requests
+    *lookups, request = server.requests
+    assert [each.url.path for each in lookups] == (["/v1/schema"] if method == "DELETE" else [])
     assert (request.method, request.url.path) == (method, f"/v1/objects/{A}")
     assert dict(request.url.params) == query
     assert len(warned) == 1
