@@ -24,12 +24,13 @@ RESHAPING = ["with_autocut", "with_boost", "with_group_by", "with_mmr"]
 # Warnings and errors
 
 
+def has_ignored_clause(draft):
+    """Return True for a second search, and for autocut or groups without a search."""
+    return len(draft.searches) > 1 or (not draft.searches and draft.has("with_autocut", "with_group_by"))
+
+
 def required_warning(draft):
     """Return words of the warning that a query must give because a clause has no effect, or None."""
-    if len(draft.searches) > 1:
-        return "runs only one search"
-    if not draft.searches and draft.has("with_autocut", "with_group_by"):
-        return "works only with a search"
     if draft.boost_filter and draft.boost_filter.needs_index:
         return "a boost compares only the whole value"
     return None
@@ -82,8 +83,8 @@ def allowed_errors(draft):
         yield 'Unknown argument "boost"'
     if draft.mmr_limit and not draft.has("with_hybrid", *VECTOR_SEARCHES):
         yield "mmr needs a vector search"
-    if draft.group and not draft.searches:
-        yield "groupBy needs a search"
+    if not draft.searches and draft.has("with_autocut", "with_group_by"):
+        yield "works only with a search"
     if draft.group and draft.has("with_all_properties"):
         yield "with_all_properties() can't be combined with groupBy"
 

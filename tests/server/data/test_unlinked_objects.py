@@ -11,6 +11,7 @@ from tests.support.filtered_writes import all_of, any_of, negated, where
 from tests.support.loopback import Loopback, respond
 from tests.support.stand_ins import URL, ScriptedLocalMode
 from weaviate._core.arguments import release_numbers
+from weaviate.exceptions import QueryValueError
 from weaviate.local import ProductionWarning
 
 pytestmark = pytest.mark.not_for("file", "reopened", "http", "http_without_graphql", reason="the same as memory")
@@ -172,6 +173,8 @@ def test_local_mode_warns_about_the_queries_that_a_server_answers_wrongly(
         is_wrong = True  # these servers do not update the null index of a cross-reference at all
     if back_end.version == "1.27" and history == "unlinked":
         is_wrong = True  # before 1.28.5, an update that only removes items loses the null state
+    if back_end.version >= "1.33" and given == IS_NULL:
+        is_wrong = False  # the client filters by the counts instead
     assert is_right == (back_end.is_local or not is_wrong)
     assert [each.category for each in caught] == [ProductionWarning] * (back_end.is_local and is_wrong)
 
@@ -212,18 +215,24 @@ VALUES = {
 }
 
 
+@pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")  # for the dry run of a refused delete
 @pytest.mark.parametrize("data_type", VALUES)
-def test_is_null_warns_on_a_type_without_a_null_index(client, make_class, back_end, data_type):
+def test_is_null_is_refused_on_a_type_without_a_null_index(client, make_class, back_end, data_type):
     name = make_class(prop("n", "int"), prop("value", data_type), invertedIndexConfig=INDEXES)
     client.data_object.create({"n": 0}, name)
     client.data_object.create({"n": 1, "value": VALUES[data_type]}, name)
+    is_null = where("value", "IsNull", True)
+    has_value = negated(is_null) if back_end.version >= "1.33" else where("value", "IsNull", False)
+    calls = [
+        lambda: client.query.get(name, ["n"]).with_where(is_null).do(),
+        lambda: list(client.data_object.iterate(name, where=is_null)),
+        lambda: client.batch.update_objects(name, {"n": 2}, where=has_value),
+    ]
+    if (back_end.version, data_type) != ("1.24", "blob"):  # for which the server has an error of its own
+        calls.append(lambda: client.batch.delete_objects(name, has_value))
 
-    for is_null, right in (True, [{"n": 0}]), (False, [{"n": 1}]):
-        with pytest.warns(UserWarning, match="finds nothing with IsNull on 'value'"):
-            answer = client.query.get(name, ["n"]).with_where(where("value", "IsNull", is_null)).do()
-        if back_end.version == "1.24" and data_type == "blob":
-            assert "is it indexed?" in answer["errors"][0]["message"]
-            return
-        assert rows_in(answer) == (right if back_end.is_local else [])
-    _, said = reached(client, name, where("value", "IsNull", True))
-    assert "finds nothing with IsNull on 'value'" in said[0]
+    for call in calls:
+        with pytest.raises(QueryValueError, match="finds nothing with IsNull on 'value'"):
+            call()
+
+    assert sorted(each["properties"]["n"] for each in client.data_object.iterate(name)) == [0, 1]

@@ -163,9 +163,6 @@ def test_a_property_that_was_added_later(client, name, check, repaired, back_end
         return
     repaired(faults.LATE_PROPERTY, query, right=[3, 2, 1, 0, 4])
     assert len(list(client.data_object.iterate(name, where=is_null))) == 5
-    with pytest.warns(UserWarning, match="finds nothing with IsNull on 'place'"):
-        preview = client.batch.delete_objects(name, is_null | {"path": ["place"]}, dry_run=True)
-    assert preview["results"]["matches"] <= 2
     assert client.batch.delete_objects(name, is_null)["results"]["successful"] == 5
 
 
@@ -387,12 +384,11 @@ def test_a_search_that_hfresh_cuts_off_warns(client, make_class, back_end):
     assert numbers(count.with_where(ALL).with_hybrid("tide", vector=target, depth=1000).do()) == [150]
 
 
-@pytest.mark.filterwarnings("ignore:.* has a date after")
-def test_a_far_date(client, name, check):
+def test_a_far_date(client, name, repaired):
     before = {"path": ["at"], "operator": "LessThan", "valueDate": "9999-12-31T00:00:00Z"}
     query = client.query.get(name, ["n"]).with_where(before)
 
-    check(faults.FAR_DATE, lambda: numbers(query.do()), right=[3, 2, 1, 0])
+    repaired(faults.FAR_DATE, query, right=[3, 2, 1, 0], is_noted=False)
 
 
 def test_an_aggregate_within_a_distance_in_a_flat_index(client, make_class):
@@ -573,7 +569,7 @@ def test_an_empty_list_of_references(client, name, check):
 def test_is_null_on_coordinates(client, name, check):
     client.data_object.create({"n": 4}, name)
     is_null = {"path": ["place"], "operator": "IsNull", "valueBoolean": True}
-    query = client.query.get(name, ["n"]).with_where(is_null)
+    query = client.with_options(repairs=False).query.get(name, ["n"]).with_where(is_null)
 
     check(faults.NULL_WITHOUT_INDEX, lambda: numbers(query.do()), right=[4])
 

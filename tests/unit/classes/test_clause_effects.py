@@ -1,4 +1,4 @@
-"""A clause has its effect, or the call warns. `tests/server/clauses/` has drawn queries."""
+"""A clause has its effect, or the call says why not. `tests/server/clauses/` has drawn queries."""
 
 from datetime import UTC, datetime
 
@@ -10,6 +10,7 @@ from tests.support.definitions import prop, uid
 from tests.support.expiring_classes import typed
 from tests.support.stand_ins import client_of
 from tests.support.tools import generated_module
+from weaviate.exceptions import QueryValueError
 from weaviate.warnings import WeaviateWarning
 
 DISH = {
@@ -78,34 +79,31 @@ def test_a_boost_by_a_whole_value_works_without_a_warning(query):
     assert query.with_near_vector([1, 0]).with_boost(boost).first().menu_text == "Sea salt"
 
 
-def test_a_second_search_warns_at_the_line_of_the_call(client, query):
+def test_a_second_search_is_refused(client, query):
     for each in (query, client.query.get("Dish", ["price"]), client.query.aggregate(Dish).with_meta_count()):
         each.with_hybrid("salt", vector=[0, 1]).with_near_vector([1, 0], distance=0.5)
 
-        with pytest.warns(WeaviateWarning, match="Dish has hybrid and nearVector") as caught:
+        with pytest.raises(QueryValueError, match="Dish has hybrid and nearVector"):
             each.do()
 
-        assert [warning.filename for warning in caught] == [__file__]
+
+def test_a_keyword_search_beside_a_vector_search_is_told_to_be_hybrid(client):
+    with pytest.raises(QueryValueError, match=r"Dish has bm25 and nearVector.* use with_hybrid"):
+        client.query.get("Dish", ["price"]).with_bm25("salt").with_near_vector([1, 0]).do()
 
 
-def test_searches_that_the_server_rejects_get_only_its_error(client):
-    answer = client.query.get("Dish", ["price"]).with_bm25("salt").with_near_vector([1, 0]).do()
-
-    assert "bm25" in answer["errors"][0]["message"]
-
-
-def test_groups_warn_until_the_query_has_a_search(query):
+def test_groups_are_refused_until_the_query_has_a_search(query):
     query.with_group_by([Dish.menu_text], 5, 1)
 
-    with pytest.warns(WeaviateWarning, match="groupBy, which works only with a search"):
+    with pytest.raises(QueryValueError, match="groupBy, which works only with a search"):
         query.do()
     assert [dish.menu_text for dish in query.with_near_vector([1, 0]).do()] == ["Bread", "Sea salt"]
 
 
-def test_autocut_without_a_search_warns_in_multi_get(client, query):
+def test_autocut_without_a_search_is_refused_in_multi_get(client, query):
     both = client.query.multi_get([query, query.copy().with_autocut(1).with_alias("cut")])
 
-    with pytest.warns(WeaviateWarning, match="autocut, which works only with a search"):
+    with pytest.raises(QueryValueError, match="autocut, which works only with a search"):
         both.do()
 
 

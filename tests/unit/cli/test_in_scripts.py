@@ -135,10 +135,18 @@ def with_title(title):
 
 
 def test_the_last_value_of_a_repeated_option_counts(command):
-    done = command(*EXPORT, "--out", "-", *with_title("Currents"), *with_title("Tides"))
+    done = command(*EXPORT, "--out", "unused.jsonl", "--out", "-", *with_title("Tides"))
 
     assert (done.status, json.loads(done.out)["title"]) == (0, "Tides")
-    assert "warning: --where is repeated, and only its last value counts" in done.err
+    assert "warning: --out is repeated, and only its last value counts" in done.err
+
+
+def test_an_export_with_several_filters_has_only_the_objects_that_match_all(command):
+    neither = command(*EXPORT, "--out", "-", *with_title("Currents"), *with_title("Tides"))
+    both = command(*EXPORT, "--out", "-", *with_title("Tides"), *with_title("tides"))
+
+    assert (neither.status, neither.out) == (0, "")
+    assert (both.status, json.loads(both.out)["title"]) == (0, "Tides")
 
 
 @pytest.mark.parametrize(

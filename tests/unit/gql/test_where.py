@@ -165,11 +165,11 @@ def test_an_empty_list_of_numbers_is_treated_like_other_empty_lists(key, empty):
         client.batch.delete_objects("Offer", where | {"operator": "ContainsNone"})
 
 
-def test_operands_beside_a_comparison_are_ignored_with_a_warning():
+def test_operands_beside_a_comparison_are_refused():
     cheap = {"path": ["price"], "operator": "LessThan", "valueNumber": 2}
     query = weaviate.Client(":memory:").query.get("Offer", ["price"])
 
-    with pytest.warns(UserWarning, match='where.operands is ignored.*"operator": "And"'):
+    with pytest.raises(ValueError, match='where has path and operands.*"operator": "And"'):
         query.with_where(cheap | {"operands": [cheap]})
 
     assert "operands" not in query.build()
