@@ -178,9 +178,9 @@ def with_assumed(clause: JsonObject, owner: JsonObject) -> JsonObject:
 
 
 def split_texts(
-    clauses: Sequence[JsonObject], class_name: str, classes: Mapping[str, JsonObject]
+    clauses: Sequence[JsonObject], class_name: str, classes: Mapping[str, JsonObject], release: Release
 ) -> list[TextCondition]:
-    """Return those of the `whole_clauses` whose property the server splits into words."""
+    """Return those of the `whole_clauses` whose property the server splits into words, or whose value it drops."""
     found: list[TextCondition] = []
     for clause in clauses:
         name = listed(clause["path"])[-1]
@@ -192,8 +192,12 @@ def split_texts(
                 'give it "tokenization": "field". To match words, use has_words.'
             )
         owner = with_assumed(clause, classes[owner_of(clause, class_name)])
-        if _is_text(clause, owner) and properties_by_name(owner)[name].get("tokenization") != "field":
-            found.append(TextCondition(clause, owner, frozenset(listed(_value(clause)))))
+        text = TextCondition(clause, owner, frozenset(listed(_value(clause))))
+        if properties_by_name(owner)[name].get("tokenization") == "field":
+            if any(value.strip() and not text.words_of(value, release) for value in text.values):  # a stop word
+                found.append(text)
+        elif _is_text(clause, owner):
+            found.append(text)
     return found
 
 
@@ -212,10 +216,11 @@ class ExactFilter:
         operators: Collection[str] = OPERATORS,
         *,
         only_typed: bool = False,
+        release: Release = (),
     ) -> None:
         self._where = with_enum_names(where)
         self.only_typed = only_typed
-        self.texts = split_texts(whole_clauses(self._where), class_name, classes) if only_typed else []
+        self.texts = split_texts(whole_clauses(self._where), class_name, classes, release) if only_typed else []
         for clause in () if only_typed else compared_clauses(self._where, operators):
             owner = classes[owner_of(clause, class_name)]
             if _is_text(clause, owner):

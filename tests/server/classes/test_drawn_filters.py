@@ -3,6 +3,8 @@
 import pytest
 
 from tests.server.classes.drawn_filters import differences
+from tests.support.definitions import prop
+from tests.support.expiring_classes import typed
 
 pytestmark = [
     pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms"),
@@ -13,3 +15,14 @@ pytestmark = [
 @pytest.mark.parametrize("seed", range(3))
 def test_every_call_reaches_the_objects_that_a_typed_filter_means(client, back_end, seed):
     assert differences(client, back_end.version, seed, filters=8) == []
+
+
+def test_a_stop_word_is_a_value_with_the_tokenization_field(client, make_class):
+    name = make_class(prop("grade", "text", tokenization="field"))
+    model = typed(client.schema.get(name))
+    client.batch.import_objects([{"grade": grade} for grade in "abc"], model)
+    passed = model.grade.contains_any(["a", "b"])
+
+    assert client.query.get(model).with_where(model.grade == "a").count() == 1
+    assert sorted(each.grade for each in client.data_object.iterate(model, where=passed)) == ["a", "b"]
+    assert client.batch.delete_objects(model, passed)["results"]["successful"] == 2

@@ -94,7 +94,10 @@ class WholeTexts(Workaround):
                 classes.setdefault(name, self.server.cached_class(name))
             else:
                 classes[name] = yield from self.server.recent_class(name)
-        return split_texts(whole_clauses(request.where), request.class_name, classes)
+        texts = split_texts(whole_clauses(request.where), request.class_name, classes, self.server.release)
+        if trusts_module and any(isinstance(first_text(text.clause), WholeField) for text in texts):
+            return (yield from self._split_texts(request, trusts_module=False))  # the class may have other stop words
+        return texts
 
     def _rows_can_prove(self, request: ClassRequest, texts: Sequence[TextCondition]) -> bool:
         """Return True if the answer is right when each of its rows has the whole texts."""
