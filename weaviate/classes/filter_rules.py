@@ -23,6 +23,7 @@ from weaviate._core.definitions import (
     section,
 )
 from weaviate._core.objects import COMPARISONS
+from weaviate._core.server_faults import WITHOUT_NULL_INDEX
 from weaviate._core.time_to_live import TIMESTAMPS
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
 from weaviate.gql.validation import is_date
@@ -141,6 +142,8 @@ def _property_error(item: JsonObject, operator: str, values: list[Any], definiti
         return _count_error(item, operator, values)
     if not has_any_index(item):
         return f"{name} has no index for filters (indexFilterable): {_LEAVE_OUT}"
+    if operator == "IsNull" and data_type in WITHOUT_NULL_INDEX:
+        return f"{name} is of type {data_type}, which has no index for IsNull: {_LEAVE_OUT}"
     if operator == "IsNull":
         missing = f"class {definition['class']} has no index for IsNull (indexNullState): compare {name} with a value"
         return None if has_class_index(definition, "indexNullState") else missing

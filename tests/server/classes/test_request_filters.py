@@ -88,7 +88,6 @@ def test_what_the_schemas_offer_validates_and_runs(client, back_end, typed):
     assert counts == {0, 1, 2}
 
 
-@pytest.mark.filterwarnings("ignore:.*finds nothing with IsNull on .(blob|phoneNumber)Value")
 def test_a_filter_with_a_mistake_is_rejected_or_runs(client, back_end, typed):
     model, filters, _ = typed
     rng = random.Random(2)
