@@ -334,14 +334,14 @@ def test_deleting_more_objects_than_a_server_deletes_at_once(url_with):
 
 @pytest.mark.since("1.37")
 @pytest.mark.not_for(*IN_PROCESS, reason="a server inside the process takes no settings from the environment")
-def test_an_exact_deletion_keeps_the_limit_of_the_server_unless_it_repeats(url_with):
+def test_an_exact_deletion_keeps_the_limit_of_the_server_only_on_request(url_with):
     where = {"path": ["source"], "operator": "Equal", "valueText": "a.pdf"}
     with weaviate.Client(url_with({"QUERY_MAXIMUM_RESULTS": "100"})) as client:
         name = "ExactBeyondLimit"
         client.batch.import_objects([{"source": "a.pdf"}] * 210 + [{"source": "b.pdf"}] * 5, name)
 
-        once = client.batch.delete_objects(name, where, exact=True)["results"]
-        rest = client.batch.delete_objects(name, where, exact=True, all=True)["results"]
+        once = client.batch.delete_objects(name, where, exact=True, all=False)["results"]
+        rest = client.batch.delete_objects(name, where, exact=True)["results"]
 
         left = [each["properties"]["source"] for each in client.data_object.iterate(name, properties=["source"])]
         client.schema.delete_class(name)

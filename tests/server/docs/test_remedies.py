@@ -80,7 +80,7 @@ def test_reading_the_matches_saves_a_text_that_only_had_the_length(client, make_
     assert stored_uuids(client, name) == {filled}
 
 
-def test_reading_the_matches_saves_an_object_that_has_got_a_reference(client, make_class):
+def test_reading_the_matches_saves_an_object_that_has_got_a_reference(client, make_class, back_end):
     authors = make_class(prop("n", "int"))
     books = make_class(prop("by", authors), invertedIndexConfig={"indexNullState": True})
     author = client.data_object.create({"n": 1}, authors)
@@ -94,7 +94,9 @@ def test_reading_the_matches_saves_an_object_that_has_got_a_reference(client, ma
         if not row["by"]:
             client.data_object.delete(row["_additional"]["id"], books)
 
-    assert {row["_additional"]["id"] for row in matches} == {unlinked, linked}
+    assert {row["_additional"]["id"] for row in matches} == (
+        {unlinked} if back_end.version >= "1.33" else {unlinked, linked}
+    )
     assert stored_uuids(client, books) == {linked}
 
 

@@ -61,6 +61,21 @@ def test_what_is_valid_for_ever_has_not_expired(client, make_passes, reached):
     assert reached(client, model, model.until > TODAY) == [2, 3]
 
 
+def test_the_year_0_is_before_all_others(client, make_passes):
+    model = make_passes(*until("0000-01-01T00:00:00Z", PAST))
+
+    assert client.query.get(model).with_where(model.until < date.min).count() == 1
+    assert client.batch.delete_objects(model, model.until > date.min)["results"]["successful"] == 1
+
+
+@pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")  # which warns of every such sort
+def test_a_range_is_sorted_by_the_real_dates(client, make_passes):
+    model = make_passes(*until(FUTURE, NEVER, PAST))
+    query = client.query.get(model).with_where(model.until > PAST).with_sort(model.until.desc())
+
+    assert [each.n for each in query.with_limit(1).do()] == [1]
+
+
 @each_call
 def test_the_last_date_is_an_open_end_that_only_itself_reaches(client, make_passes, reached):
     model = make_passes(*until(PAST, FUTURE, NEVER))

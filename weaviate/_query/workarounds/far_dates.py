@@ -22,6 +22,7 @@ from weaviate._query.conditions import (
     is_name,
     listed,
     needs_value,
+    property_of,
     read_whole,
     replaced,
     required_filters,
@@ -44,6 +45,7 @@ if TYPE_CHECKING:
 
 _SAMPLE = 100
 _MOST_DATES = 100
+_400_YEARS = 146_097 * 86_400 * 10**9
 _COMMON = ("0001-01-01T00:00:00Z", *(f"9999-12-31T{time}Z" for time in ("00:00:00", "23:59:59", "23:59:59.999999")))
 """The far dates that programs store for "always" and "never". A write that can't ask the server assumes these."""
 
@@ -98,6 +100,8 @@ class FarDates(Workaround):
                 replacements.append((clause, right))
         if replacements:
             request = request.changed(where=replaced(request.where, replacements))
+        if len(request.keys) == 1 and by_path.get((property_of(request.keys[0]) or "",), _StoredDates()).dates:
+            request = request.changed(sort=request.keys * 2)  # for the reason that `_find_dates` gives
         if request.kind == "Write" and not all(each.is_complete for each in by_path.values()):
             request = replace(request, is_provisional=True)  # the caller asks again, with the uuids of one request
         return (yield from rows_of(request))
@@ -227,7 +231,9 @@ def _candidates(where: JsonObject, path: list[str]) -> JsonObject:
     It is a filter on the class that has the property.
     """
     ranges = [(clause, is_negated) for clause, is_negated in _ranges(where) if listed(clause["path"]) == path]
-    near = [(clause, _with_near_limit(clause) | {"path": path[-1:]}) for clause, _ in ranges]
+    near: list[tuple[JsonObject, JsonObject]] = [
+        (clause, _with_near_limit(clause) | {"path": path[-1:]}) for clause, _ in ranges
+    ]
     # Below Not, the objects on the other side of the limit match.
     sides = [
         side | {"operator": EnumName(OPPOSITES[side["operator"]])} if is_negated else side
@@ -275,14 +281,21 @@ def _with_near_limit(clause: JsonObject) -> JsonObject:
     return clause | {"valueDate": nearest_indexed_date(limit)} if is_far_date(limit) else clause
 
 
+def _instant(date: str) -> int:
+    """Return the nanoseconds of a date. Servers also take the year 0, which Python lacks."""
+    if date.startswith("0000"):
+        return _instant(f"0400{date[4:]}") - _400_YEARS
+    return date_nanoseconds(date) or 0
+
+
 def _is_inside(date: str, clause: JsonObject) -> bool:
-    return bool(COMPARISONS[clause["operator"]](date_nanoseconds(date), date_nanoseconds(clause["valueDate"])))
+    return bool(COMPARISONS[clause["operator"]](_instant(date), _instant(clause["valueDate"])))
 
 
 def _is_misplaced(date: str, clause: JsonObject) -> bool:
     """Return True if the range with a near limit is wrong about a far date, with the overflow or after a fix of it."""
     compare = COMPARISONS[clause["operator"]]
-    instant, limit = date_nanoseconds(date) or 0, date_nanoseconds(_with_near_limit(clause)["valueDate"])
+    instant, limit = _instant(date), _instant(_with_near_limit(clause)["valueDate"])
     return {compare(overflowed(instant), limit), compare(instant, limit)} != {_is_inside(date, clause)}
 
 
