@@ -21,9 +21,6 @@ if TYPE_CHECKING:
     from tests.search.searches import Search
 
 DEFAULT_OCCURRENCES = 5
-DEFAULT_GROUPS = 100
-CUT_LIST = "has a cut list of values"
-WARNINGS_OF_CUT_LISTS = ("largest groups of an aggregate", "each shard counts only its own most frequent values")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -58,14 +55,11 @@ class Count(Call):
 
     def problem_given(self, result: Any, found: Any, contents: Contents) -> str | None:
         uuids = uuids_of(found) if self.search.kind == "bm25" else _counted_uuids(found)
-        return self._figures_problem(result, [contents.rows[key] for key in uuids], contents)
+        return self._figures_problem(result, [contents.rows[key] for key in uuids])
 
     def is_announced(self, problem: str, warned: frozenset[str]) -> bool:
-        """Each request keeps others of the equally frequent values, so no plain request can repeat a cut list."""
         if problem.endswith(STILL_ESCAPED) and not super().is_announced(STILL_ESCAPED, warned):
             return False
-        if problem.startswith(CUT_LIST):
-            return any(part in text for part in WARNINGS_OF_CUT_LISTS for text in warned)
         return problem == STILL_ESCAPED
 
     def simpler(self) -> Iterator[Call]:
@@ -111,13 +105,13 @@ class Count(Call):
         """By name, a count may have the expired objects or lack them."""
         rows = list(self.matches(before).values())
         living = [row for row in rows if row["_id"] not in before.expired]
-        problem = self._figures_problem(result, rows, before)
-        return problem and self._figures_problem(result, living, before) and problem
+        problem = self._figures_problem(result, rows)
+        return problem and self._figures_problem(result, living) and problem
 
-    def _figures_problem(self, result: Any, rows: list[Row], contents: Contents) -> str | None:
+    def _figures_problem(self, result: Any, rows: list[Row]) -> str | None:
         if self.group:
             counts = {float(each["groupedBy"]["value"]): each["meta"]["count"] for each in result}
-            return _largest_problem(counts, Counter(_values(rows, self.group)), self.most_groups, contents)
+            return _largest_problem(counts, Counter(_values(rows, self.group)), self.most_groups)
         (figures,) = result
         got = [figures["meta"]["count"]]
         wanted = [len(rows)]
@@ -129,15 +123,15 @@ class Count(Call):
             return f"has other figures: {got}, not {wanted}"
         if self.frequent:
             counts = {each["value"]: each["occurs"] for each in figures[self.frequent]["topOccurrences"] or ()}
-            return self._facets_problem(counts, _values(rows, self.frequent), contents)
+            return self._facets_problem(counts, _values(rows, self.frequent))
         return None
 
-    def _facets_problem(self, counts: dict[str, int], texts: list[str], contents: Contents) -> str | None:
+    def _facets_problem(self, counts: dict[str, int], texts: list[str]) -> str | None:
         """Say what is wrong with the most frequent texts. A plain request may escape them."""
         escaped_texts = Counter(map(escaped, texts))
         is_escaped = counts.keys() <= escaped_texts.keys() and not counts.keys() <= set(texts)
         wanted = escaped_texts if is_escaped else Counter(texts)
-        problem = _largest_problem(counts, wanted, DEFAULT_OCCURRENCES, contents)
+        problem = _largest_problem(counts, wanted, DEFAULT_OCCURRENCES)
         if is_escaped and self.way != "plain":
             return f"{problem}, and {STILL_ESCAPED}" if problem else STILL_ESCAPED
         return problem
@@ -169,17 +163,11 @@ def _sum_of(values: list[float]) -> Any:
     return sum(values) if is_exact else pytest.approx(sum(values), abs=magnitude * 1e-14)
 
 
-def _largest_problem(counts: dict[Any, int], wanted: Counter[Any], most: int | None, contents: Contents) -> str | None:
+def _largest_problem(counts: dict[Any, int], wanted: Counter[Any], most: int | None) -> str | None:
     """Say what is wrong with the counts of the `most` frequent values. Among equal counts, any values may be chosen."""
     if _has_largest(counts, wanted, most):
         return None
-    limit = most or DEFAULT_GROUPS
-    if contents.has_shards:  # each shard cuts its own list, so counts may be too low
-        is_cut = len(wanted) > limit and len(counts) >= limit and Counter(counts) <= wanted
-    else:
-        is_cut = _has_largest(counts, wanted, limit)
-    problem = CUT_LIST if is_cut else "has other figures"
-    return f"{problem}: {counts!r:.150}, not {dict(wanted.most_common(most))!r:.150}"
+    return f"has other figures: {counts!r:.150}, not {dict(wanted.most_common(most))!r:.150}"
 
 
 def _has_largest(counts: dict[Any, int], wanted: Counter[Any], most: int | None) -> bool:
