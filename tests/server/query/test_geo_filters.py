@@ -1,12 +1,13 @@
-"""Counts and jobs with a geo filter reach every match or warn, whatever the server's geo index has missed."""
+"""Queries, counts and jobs with a geo filter reach every match or say why not, whatever the geo index has missed."""
 
 from contextlib import nullcontext
 
 import pytest
 
 import weaviate
-from tests.support.definitions import prop, uid
+from tests.support.definitions import prop, rows, uid
 from tests.support.servers import since
+from weaviate.exceptions import QueryValueError
 
 pytestmark = pytest.mark.parametrize("version", since("1.38"))
 
@@ -45,8 +46,8 @@ def shops(server, version):
         client.schema.create_class({"class": NAME, "vectorizer": "none", "properties": properties, **settings})
         if tenant:
             client.schema.add_class_tenants(NAME, [weaviate.Tenant(tenant)])
-        rows = [{"id": uid(n), "n": n, "place": place(n)} for n in range(1, FARTHEST + 1)]
-        client.batch.import_objects(rows, NAME, tenant=tenant)
+        objects = [{"id": uid(n), "n": n, "place": place(n)} for n in range(1, FARTHEST + 1)]
+        client.batch.import_objects(objects, NAME, tenant=tenant)
         return client.with_options(tenant=tenant)
 
     yield create
@@ -119,3 +120,44 @@ def test_a_large_count_outside_an_area_ignores_the_deleted_objects_inside(shops,
     client.batch.delete_objects(NAME, below(6))
 
     assert count(client, {"operator": "Not", "operands": [area(20)]}) == FARTHEST - 20
+
+
+def found(client, where, *, offset=0, limit=20, sort=None):
+    query = client.query.get(NAME, "n").with_where(where).with_offset(offset)
+    if limit:
+        query.with_limit(limit)
+    if sort:
+        query.with_sort({"path": ["n"], "order": sort})
+    return [row["n"] for row in rows(query)]
+
+
+def within(up_to, *, above):
+    return {"operator": "And", "operands": [area(up_to), {"path": ["n"], "operator": "GreaterThan", "valueInt": above}]}
+
+
+def test_a_query_finds_the_matches_beyond_the_800_nearest_places(shops):
+    client = shops()
+
+    assert found(client.with_options(repairs=False), within(1000, above=990)) == []
+    assert sorted(found(client, within(1000, above=990))) == [*range(991, 1001)]
+    assert found(client, area(1000), limit=2, sort="desc") == [1000, 999]
+    assert min(found(client, {"operator": "Not", "operands": [area(1000)]})) > 1000
+
+
+@pytest.mark.parametrize(("limit", "size"), [(30, 30), (None, 10)], ids=["a limit", "the server's default"])
+def test_the_pages_of_a_crowded_area_show_each_match_once(shops, limit, size):
+    client = shops()
+
+    pages = [found(client, within(845, above=785), offset=offset, limit=limit) for offset in range(0, 60, size)]
+
+    assert {len(page) for page in pages} == {size}
+    assert sorted(n for page in pages for n in page) == [*range(786, 846)]
+
+
+def test_in_a_class_too_large_to_check_only_full_pages_of_a_crowded_area_are_answered(shops):
+    client = shops(TOO_LARGE_TO_READ)
+
+    assert len({*found(client, within(1000, above=0)), *found(client, within(1000, above=0), offset=20)}) == 40
+    assert sorted(found(client, within(500, above=495))) == [*range(496, 501)]
+    with pytest.raises(QueryValueError, match=r"too large to check this geo filter.*repairs=False"):
+        found(client, within(1000, above=990))
