@@ -9,7 +9,7 @@ import pytest
 import weaviate
 from tests.support.definitions import prop
 from tests.support.expiring_classes import typed
-from weaviate.local import ProductionWarning, serve
+from weaviate.local import serve
 
 START = datetime(2024, 1, 1, tzinfo=UTC)
 
@@ -116,12 +116,11 @@ def test_everyday_calls_are_right_without_a_warning(client, size, has_range_inde
         check_pages_and_searches(query, matches)
         check_sorts(query, matches)
         check_readers(client, where, matches)
-        # The next test has the warning for a range or a prefix with more matches than the limit.
+        # Without a limit, a server picks other matches of a range or a prefix, and local mode says so.
         is_range = name in {"range", "prefix"}
         if not is_range or len(matches) <= 100:
             check_some(query.do(), matches, 100)
-        if not is_range:
-            check_some(query.with_limit(2).do(), matches, 2)
+        check_some(query.with_limit(2).do(), matches, 2)
 
 
 def test_sorted_pages_of_several_shards_are_right_without_a_warning(client):
@@ -129,14 +128,3 @@ def test_sorted_pages_of_several_shards_are_right_without_a_warning(client):
 
     for where, is_match in FILTERS.values():
         check_sorts(client.query.get(Post).with_where(where), [post for post in posts if is_match(post)])
-
-
-@pytest.mark.parametrize("name", ["range", "prefix"])
-def test_a_range_with_a_limit_but_no_offset_warns_on_purpose(client, name):
-    posts = fill(client, 30, has_range_indexes=False)
-    where, is_match = FILTERS[name]
-
-    with pytest.warns(ProductionWarning, match="offset"):
-        found = client.query.get(Post).with_where(where).with_limit(2).do()
-
-    check_some(found, [post for post in posts if is_match(post)], 2)

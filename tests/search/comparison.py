@@ -16,7 +16,7 @@ from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.protobuf import decode, encode
 from weaviate.connect.transport import Deadline, Request, Response
-from weaviate.exceptions import GraphQLRequiredError, UnexpectedStatusCodeException
+from weaviate.exceptions import GraphQLRequiredError, QueryValueError, UnexpectedStatusCodeException
 from weaviate.search.translation import answer_document
 
 Reply: TypeAlias = "dict[str, Any]"
@@ -51,6 +51,10 @@ def _ask(client: weaviate.Client, query: str) -> Reply:
             return client.query.raw(query)
         except GraphQLRequiredError as error:
             return {"needs GraphQL": error.clause}
+        except QueryValueError as error:
+            if "with_options(repairs=False)" not in str(error):
+                raise
+            return _ask(client.with_options(repairs=False), query)  # the APIs must agree on what that sends, too
         except UnexpectedStatusCodeException as error:
             return {"error": str(error)}
 

@@ -294,8 +294,8 @@ class Calls:
 
     def _search_walk(self) -> Call | None:
         search = self.searches.keywords()
-        options = {"pages": self.draw.randint(2, 5), "autocut": self.draw.choice([None, None, 1])}
-        return search and SearchWalk(**self._query(), returned=self._returned(), search=search, **options)
+        pages = self.draw.randint(2, 5)
+        return search and SearchWalk(**self._query(), returned=self._returned(), search=search, pages=pages)
 
     def _groups(self) -> Call | None:
         if not self.fits_one_answer:
@@ -304,7 +304,7 @@ class Calls:
         if search and search.kind == "near_vector":  # a distance applies only to the first hit of each group
             search = replace(search, arguments={"content": search.arguments["content"]})
         group = self.draw.choice(self._names(*VALUE_KEYS) + self._names("text") * 2)
-        return search and Groups(**self._query(), search=search, group=group, offset=self.draw.choice([0, 0, 0, 2]))
+        return search and Groups(**self._query(), search=search, group=group)
 
     def _nearby(self) -> Call | None:
         search = self.searches.near() if self.fits_one_answer else None

@@ -18,8 +18,6 @@ if TYPE_CHECKING:
     from tests.search.plain_answers import Contents, Row
     from tests.search.searches import Search
 
-SKIPPED_GROUPS = "lacks the groups before its offset"
-
 
 @dataclass(frozen=True, kw_only=True)
 class SearchCall(Get):
@@ -100,10 +98,9 @@ class DepthWalk(SearchCall):
 
 @dataclass(frozen=True, kw_only=True)
 class SearchWalk(SearchCall):
-    """All pages of a search without a depth. Together they have each match once, or the client warns."""
+    """All pages of a search without a depth. Together they have each match once."""
 
     pages: int
-    autocut: int | None = None
 
     def plain_search(self, contents: Contents) -> Call | None:
         return self.plain(contents)
@@ -116,9 +113,8 @@ class SearchWalk(SearchCall):
 
     def code(self, contents: Contents) -> str:
         limit = len(self.matches(contents)) // self.pages + 1
-        autocut = f".with_autocut({self.autocut})" if self.autocut else ""
         return (
-            f"{self._start(contents)}query{self.search.code()}{autocut}\n"
+            f"{self._start(contents)}query{self.search.code()}\n"
             "result = []\n"
             f"for offset in range(0, {limit * self.pages}, {limit}):\n"
             f"    result += {self.way}(client, query.with_limit({limit}).with_offset(offset))"
@@ -160,7 +156,6 @@ class Groups(SearchCall):
     """All results of a search, grouped by a property. An object without a value may be in no group."""
 
     group: str
-    offset: int = 0
 
     def best_plain(self, contents: Contents) -> Call | None:
         return self.plain_search(contents)
@@ -177,13 +172,11 @@ class Groups(SearchCall):
         return self._groups_problem(result, self._found(found, contents), contents)
 
     def code(self, contents: Contents) -> str:
-        room = _room_for_all(contents) - self.offset
+        room = _room_for_all(contents)
         query = (
             f"query{self.search.code()}.with_group_by([{self.group!r}], {room}, {room}).with_limit({room})"
             f".with_additional('group {{ groupedBy {{ value }} count hits {{ {' '.join(self._in_hits())} _additional {{ id }} }} }}')"
         )
-        if self.offset:
-            query += f".with_offset({self.offset})"
         return f"{self._start(contents)}result = [row['_additional']['group'] for row in {self.way}(client, {query})]"
 
     def _may_lack_large_ints(self, contents: Contents) -> bool:
@@ -208,24 +201,7 @@ class Groups(SearchCall):
 
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
         wanted = self._grouped(self.matches(before), before)
-        problem = self._groups_problem(result, wanted, before)
-        return SKIPPED_GROUPS if problem and self._only_skips_groups(result, wanted, before) else problem
-
-    def _only_skips_groups(self, result: Any, wanted: list[str], contents: Contents) -> bool:
-        """Return True if a vector search is right, except that it lacks as many groups as its offset, or fewer."""
-        values = {key: contents.rows[key][self.group] for key in wanted}
-        required = {values[key] for key in values.keys() - self.optional(contents)}
-        skipped = required - {values.get(key) for key in self._found(result, contents)}
-        if self.search.kind != "near_vector" or not 0 < len(skipped) <= self.offset:
-            return False
-        others = [key for key in wanted if values[key] not in skipped]
-        return self._groups_problem(result, others, contents) in (None, STILL_ESCAPED)
-
-    def is_announced(self, problem: str, warned: frozenset[str]) -> bool:
-        """Among groups at the same distance, each request skips other ones."""
-        if problem == SKIPPED_GROUPS:
-            return any("repeat and skip groups" in text for text in warned)
-        return super().is_announced(problem, warned)
+        return self._groups_problem(result, wanted, before)
 
     def _groups_problem(self, result: Any, wanted: list[str], before: Contents) -> str | None:
         matches = {key: before.rows[key] for key in wanted}
@@ -265,9 +241,7 @@ class Ungrouped(Groups):
     """The search of `Groups` without its groups. The result is one group with all hits."""
 
     def code(self, contents: Contents) -> str:
-        query = f"query{self.search.code()}.with_limit({_room_for_all(contents) - self.offset})"
-        if self.offset:
-            query += f".with_offset({self.offset})"
+        query = f"query{self.search.code()}.with_limit({_room_for_all(contents)})"
         return f"{self._start(contents)}result = [{{'hits': {self.way}(client, {query})}}]"
 
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:

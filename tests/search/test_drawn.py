@@ -15,7 +15,7 @@ from tests.search.causes import warns_of_count_below_plain
 from tests.search.drawn_classes import LOCAL_VERSION, NOT_DRAWN, PLACES, Abilities, draw_class
 from tests.search.findings import Exploration
 from tests.search.histories import CREATE, Case, Step
-from tests.search.search_calls import Groups, SearchWalk
+from tests.search.search_calls import SearchWalk
 from tests.search.searches import Search
 from tests.search.verdicts import Run
 from tests.support.definitions import prop
@@ -121,16 +121,16 @@ SEA = Search("hybrid", {"query": "sea", "alpha": 0.5, "vector": [1.0, 0.0]})
 
 @pytest.mark.only("1.39")
 @pytest.mark.parametrize(
-    ("call", "spoil"),
+    ("call", "spoil", "outcome"),
     [
-        pytest.param(Count(where=AREA, search=SEA), counting_one, id="a plain count that is right by chance"),
-        pytest.param(Count(group="stars"), counting_one, id="more groups than the default limit"),
-        pytest.param(Groups(search=LAND, group="stars", offset=1), lambda _: [], id="groups with an offset"),
-        pytest.param(SearchWalk(search=LAND, pages=4), lambda rows: rows[1:], id="pages without a depth"),
+        pytest.param(Count(search=SEA), counting_one, "warned", id="a count that the server cuts"),
+        pytest.param(Count(where=AREA, search=SEA), counting_one, "right", id="a hybrid count with a filter"),
+        pytest.param(Count(group="stars"), counting_one, "right", id="more groups than the default limit"),
+        pytest.param(SearchWalk(search=LAND, pages=4), lambda rows: rows[1:], "right", id="pages without a depth"),
     ],
 )
-def test_a_warning_excuses_only_what_the_server_gets_wrong(weaviate_server, monkeypatch, call, spoil):
-    assert outcome_on_coast(call, weaviate_server) == "warned"
+def test_a_warning_excuses_only_what_the_server_gets_wrong(weaviate_server, monkeypatch, call, spoil, outcome):
+    assert outcome_on_coast(call, weaviate_server) == outcome
 
     monkeypatch.setattr(program_parts, "built", lambda _, query: spoil(program_parts.rows_of(query.do())))
 

@@ -8,11 +8,13 @@ from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 from graphql import FieldNode, OperationDefinitionNode, OperationType
 
 from weaviate._core.definitions import section
+from weaviate._core.server_faults import BOOST_RESULTS
 from weaviate._query.conditions import by_uuids, listed, narrowed, needs_value
 from weaviate.connect.repeatable import PAID_FIELDS
 from weaviate.gql.document import fields_of, key_of, selections
 from weaviate.search.fields import SelectedField, Selection, document_of, new_field, selected_fields, written_fields
 from weaviate.search.thresholds import needs_embedding
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Container, Iterable, Mapping, Sequence
@@ -93,6 +95,38 @@ class ClassRequest(SelectedField):
         return [name for name in self.arguments if name.startswith(("ask", "bm25", "hybrid", "near"))]
 
     @property
+    def targets(self) -> JsonObject:
+        """The `targets` of the request's search, which name several vectors and their combination, or {}."""
+        for search in map(self.arguments.get, self.searches):
+            if is_object(search) and is_object(targets := search.get("targets")):
+                return targets
+        return {}
+
+    @property
+    def is_sorted_search(self) -> bool:
+        """True for a vector search with a sort."""
+        return bool(self.keys) and any(name.startswith("near") for name in self.arguments)
+
+    @property
+    def boost_depth(self) -> int:
+        """The number of results that a boost ranks at least, or 0 if no boost has an effect."""
+        boost = self.arguments.get("boost")
+        if not is_object(boost):
+            return 0
+        weights = [each.get("weight") for each in listed(boost.get("conditions")) if is_object(each)]
+        if boost.get("weight") == 0 or all(weight == 0 for weight in weights):
+            return 0
+        depth = boost.get("depth")
+        return depth if type(depth) is int and depth > 0 else BOOST_RESULTS
+
+    @property
+    def is_boosted_list(self) -> bool:
+        """True for a boost whose objects no search, sort or cursor chooses, and that has no depth."""
+        if not self.boost_depth or self.arguments["boost"].get("depth"):
+            return False
+        return not (self.searches or self.keys or "after" in self.arguments)
+
+    @property
     def embeds(self) -> bool:
         """True if the server may have to embed a text or media for the search, so that repeating it costs money."""
         hybrid = section(self.arguments, "hybrid")
@@ -108,6 +142,11 @@ class ClassRequest(SelectedField):
     def is_page(self) -> bool:
         """True if the request only filters, sorts and paginates. False if it searches or groups, for example."""
         return self.arguments.keys() <= {"consistencyLevel", "limit", "offset", "sort", "tenant", "where"}
+
+    @property
+    def is_first_page(self) -> bool:
+        """True for a list without an offset that pages with an offset may follow. A limit of 1 asks for one object."""
+        return "offset" not in self.arguments and self.is_page and (self.limit or 0) > 1
 
     @property
     def is_repeatable(self) -> bool:

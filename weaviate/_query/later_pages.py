@@ -1,140 +1,191 @@
-"""The later pages of a keyword or hybrid search that has no depth."""
+"""The later pages of a search that has no depth, and whose ranking depends on its limit."""
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import section
-from weaviate._query.class_request import ADDITIONAL, OWN_UUID, merged_roots
-from weaviate._query.search_depth import SEARCH_VALUES, PageSelection
-from weaviate._query.separate_searches import FailedRequestError, SeparateSearch, answer_without
+from weaviate._query.class_request import ADDITIONAL, merged_roots
+from weaviate._query.conditions import by_uuids, listed, narrowed
+from weaviate._query.page_selection import ID, PageSelection, share_profile
+from weaviate._query.separate_searches import FailedRequestError, SeparateSearch, answer_apart
 from weaviate._query.staged_query import StagedQuery
 from weaviate._query.workaround import Workaround
 from weaviate._server.error_texts import lower_limit
-from weaviate.gql.searches import SCORED_SEARCHES
-from weaviate.search.fields import document_of, new_field
-from weaviate.search.thresholds import MOST_RESULTS
-from weaviate.types import JsonObject, is_object
+from weaviate.search.fields import document_of
+from weaviate.search.thresholds import MOST_RESULTS, asks_for_all
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
     from weaviate._query.class_request import ClassRequest, Rows
+    from weaviate._query.page_selection import Additions
     from weaviate._query.separate_searches import Ask
     from weaviate._query.staged_query import StageFlow
     from weaviate.search.fields import SelectedField
 
-_OF_PAGES = frozenset({"boost", "consistencyLevel", "limit", "offset", "tenant", "where", *SCORED_SEARCHES})
+_WITHOUT_RANKING = frozenset({"after", "ask", "group", "groupBy"})
+"""The arguments with which the rows of a query are not a part of one ranking of objects."""
 
-_MOST_WHOLE_ROWS = 200
-"""Beyond this number of results, a request for the objects of the page costs less than their transfer."""
+_ONLY_UUIDS = (ADDITIONAL.with_fields([ID]),)
+
+_MOST_WHOLE_ROWS = 160
+"""If a page ends after this many results, a request for its objects costs less than the objects of all results."""
 
 
 class LaterPage(Workaround[StagedQuery, JsonObject]):
-    """Make each later page of a keyword or hybrid search continue the pages before it.
+    """Make each later page of a search continue the pages before it.
 
-    Symptom: the ranking depends on offset plus limit, so pages repeat and skip objects.
+    Symptom: the ranking depends on offset plus limit, so pages repeat and skip objects. `SearchDepth` explains that for
+    keyword and hybrid searches. A search with combined vectors or a sort takes that many nearest objects as its
+    candidates. So does a boost, unless its depth is higher.
     Remedy: the first page is the server's own. The results that follow are those that a search with twice the limit
-    adds, then those of a search with four times the limit, and so on. A hybrid search starts with its best 100.
-    Cost: none for the first page, and for hybrid pages within 100 results. Then one more search for each doubling.
+    adds, then those of a search with four times the limit, and so on. A hybrid search starts with its best 100, and a
+    boost with its depth.
+    Cost: none for the first page, or within those first results. Then one more search for each doubling.
     Limit: all pages need the same limit. Pages of different sizes need a depth.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_combine_multi_target.go
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L154-L180
     """
 
     name = "a later page of a search"
-    faults = (server_faults.KEYWORD_PAGE, server_faults.HYBRID_PAGE)
+    faults = (server_faults.KEYWORD_PAGE, server_faults.HYBRID_PAGE, server_faults.SHIFTED_PAGE)
     triggers = frozenset({"offset"})
 
     def applies(self, query: StagedQuery) -> bool:
-        return not query.words.isdisjoint(SCORED_SEARCHES) and any(_is_later(each) for _, each in query.classes())
+        if query.words.isdisjoint(("bm25", "boost", "hybrid", "sort", "targets")):
+            return False
+        if not any(_is_shifted(request) for _, request in query.classes()):
+            return False
+        self._roots, classes = merged_roots(document_of(query.roots()), {}, None)
+        ask = query.asking(self.name)
+        additions = self.server.connection.apis.message_tables.additions
+        self._pages = [_Page(root, request, ask, additions) for root, request in classes if _is_shifted(request)]
+        return True
 
     def run(self, query: StagedQuery) -> StageFlow[JsonObject]:
-        roots, classes = merged_roots(document_of(query.roots()), {}, None)
-        pages = [_Page(root, request) for root, request in classes if _is_later(request)]
-        ask = query.asking(self.name)
-        answer = yield from answer_without(pages, roots, ask)
-        for page in pages:
-            if is_object(answer.get("data")):
-                answer = yield from page.added_to(answer, page.rows(ask))
-        return answer
+        return answer_apart(self._pages, self._roots, query.asking(self.name), _Page.rows)
 
 
-def _is_later(request: ClassRequest) -> bool:
+def _is_shifted(request: ClassRequest) -> bool:
+    """Return True for a page that the server would cut from another ranking than the first page."""
     arguments = request.arguments
     offset, limit = arguments.get("offset"), arguments.get("limit", 1)
-    if request.kind != "Get" or not arguments.keys() <= _OF_PAGES or len(request.searches) != 1:
+    if request.kind != "Get" or type(offset) is not int or type(limit) is not int or min(offset, limit) <= 0:
         return False
-    if type(offset) is not int or type(limit) is not int or min(offset, limit) <= 0:
+    if not _WITHOUT_RANKING.isdisjoint(arguments) or len(request.searches) > 1 or asks_for_all(arguments):
         return False
-    return "bm25" in arguments or offset + limit > server_faults.HYBRID_RESULTS
+    if type(autocut := arguments.get("autocut")) is int and autocut > 0:  # `AutocutPage` refuses it
+        return False
+    steady = _steady_results(request)
+    return steady is not None and offset + limit > steady
+
+
+def _steady_results(request: ClassRequest) -> int | None:
+    """Return how many results the server ranks in the same way for all pages, or None if it ranks all of them so."""
+    if request.is_sorted_search:  # any other page would join the results of two searches, and so lose its order
+        return 0 if request.limit and request.offset % request.limit == 0 else None
+    if request.is_boosted_list:  # `BoostedList` gives it a depth that covers all matches
+        return None
+    if request.boost_depth:
+        return request.boost_depth
+    if "hybrid" in request.arguments:
+        return server_faults.HYBRID_RESULTS
+    return 0 if "bm25" in request.arguments or _combines(request) else None
+
+
+def _combines(request: ClassRequest) -> bool:
+    """Return True if a search adds up the distances to several query vectors."""
+    targets = request.targets
+    return len(listed(targets.get("targetVectors"))) > 1 and targets.get("combinationMethod") not in (None, "minimum")
 
 
 class _Page(SeparateSearch):
-    def rows(self, ask: Ask) -> StageFlow[Rows]:
+    """One later page. `rows` sends its searches."""
+
+    def __init__(self, root: SelectedField, request: ClassRequest, ask: Ask, additions: Additions) -> None:
+        super().__init__(root, request)
+        self._ask = ask
+        self._selection = PageSelection(request, additions)
+        self._search = request.changed(offset=None, mmr=None)
+        # The ranking comes from one replica at any level. Only a request that returns the page needs the level.
+        self._uuid_search = self._search.changed(consistencyLevel=None).with_fields(_ONLY_UUIDS)
+
+    def rows(self) -> StageFlow[Rows]:
+        """Return the rows of the page."""
         request = self.request
         size = request.limit
-        if size is None:  # a setting of the server
-            size = len((yield from self.send(_uuids(request.changed(offset=0)), ask)))
-        end, most = request.offset + size, MOST_RESULTS
-        first = max(size, server_faults.HYBRID_RESULTS) if "hybrid" in request.arguments else size
-        while size:
-            limits = _limits(first, end, most)
-            try:
-                return (yield from self._rows(limits, end, ask))
-            except FailedRequestError as failed:
-                most = lower_limit(limits[-1], failed.answer["errors"]) or 0
-                if most < end:
-                    raise
-        return []
+        if size is None:  # a setting of the server decides
+            size = len((yield from self.send(self._uuid_search.changed(offset=0), self._ask)))
+        if not size:
+            return []
+        if "mmr" in request.arguments:
+            return (yield from self._diverse_rows(size))
+        # Over GraphQL, a key for one tenant may not use filters.
+        is_far = request.offset + size > _MOST_WHOLE_ROWS and "tenant" not in request.arguments
+        if request.calls_models or is_far or not self._selection.needs_objects:
+            return (yield from self._rows_by_uuid(size))
+        rows = yield from self._continued(self._search.with_fields(self._selection.whole_fields), size)
+        return self._selection.joined(_hits(rows, self._selection.hit_key), rows)
 
-    def _rows(self, limits: Sequence[int], end: int, ask: Ask) -> StageFlow[Rows]:
-        request = self.request
-        # A key for one tenant may not use filters.
-        is_far = limits[-1] > _MOST_WHOLE_ROWS and "tenant" not in request.arguments
-        if not (request.calls_models or is_far):
-            own = [each for each in request.fields if each.name == ADDITIONAL.name]
-            with_uuids = [each.with_fields([*each.fields, OWN_UUID]) for each in own or [ADDITIONAL]]
-            others = [each for each in request.fields if each.name != ADDITIONAL.name]
-            rows = yield from self._continued(limits, end, [*others, *with_uuids], ask)
-            for row in rows:
-                for each in with_uuids:
-                    del row[each.key][OWN_UUID.key]
-                    if not own:
-                        del row[each.key]
-                    elif all(value is None for value in row[each.key].values()):
-                        row[each.key] = None
-            return rows
-        selection = PageSelection(request, SEARCH_VALUES)
-        values = {each.name: each for each in (new_field("id"), *selection.search_values)}
-        fields = [ADDITIONAL.with_fields([OWN_UUID, *values.values()])]
-        hits = [row[ADDITIONAL.key] for row in (yield from self._continued(limits, end, fields, ask))]
+    def _rows_by_uuid(self, size: int) -> StageFlow[Rows]:
+        selection = self._selection
+        search = self._uuid_search if selection.needs_objects else self._search
+        hits = _hits((yield from self._continued(search.with_fields([selection.hit_field]), size)))
         if not (hits and selection.needs_objects):
             return selection.rows_of_hits(hits)
-        objects = selection.objects_query.for_uuids([hit["id"] for hit in hits], request.where)
-        return selection.joined(hits, (yield from self.send(objects, ask)))
+        objects = selection.objects_query.for_uuids([hit["id"] for hit in hits], self.request.where)
+        return selection.joined(hits, (yield from self.send(objects, self._ask)))
 
-    def _continued(self, limits: Sequence[int], end: int, fields: list[SelectedField], ask: Ask) -> StageFlow[Rows]:
-        """Return the rows of the page. Each search adds its new results, until there are as many as its limit."""
+    def _diverse_rows(self, size: int) -> StageFlow[Rows]:
+        """Let MMR choose among the results of the page, which are its candidates."""
+        hits = _hits((yield from self._continued(self._uuid_search, size)))
+        if not hits:
+            return []
+        candidates = narrowed(self.request.where, by_uuids(hit["id"] for hit in hits))
+        return (yield from self.send(self.request.changed(offset=None, limit=size, where=candidates), self._ask))
+
+    def _continued(self, search: ClassRequest, size: int) -> StageFlow[Rows]:
+        """Send `search` with growing limits, and return its rows that belong on the page.
+
+        Each search fills the places up to its limit with the results that have no place yet. The limits don't depend on
+        the offset, so all pages agree on these places. A place stays empty if its search has too few results.
+        """
         offset = self.request.offset
-        shown: dict[str, JsonObject] = {}
-        for limit in limits:
-            search = self.request.changed(offset=None, limit=limit)
-            search = search.with_fields(fields) if limit > offset else _uuids(search)
-            key = next(each.key for each in search.fields if each.name == ADDITIONAL.name)
-            for row in (yield from self.send(search, ask)):
-                if len(shown) < limit:
-                    shown.setdefault(section(row, key)[OWN_UUID.key], row)
-        return list(shown.values())[offset:end]
+        end = offset + size
+        places: list[JsonObject | None] = []
+        placed: set[str] = set()
+        limit = max(size, _steady_results(self.request) or 0)
+        refused: int | None = None
+        while len(places) < end:
+            sent = search if limit > offset else self._uuid_search
+            try:
+                rows = yield from self.send(sent.changed(limit=limit), self._ask)
+            except FailedRequestError as failed:
+                if limit <= end or lower_limit(limit, failed.answer["errors"]) is None:
+                    raise
+                refused = limit
+            else:
+                hits = _hits(rows, next(each.key for each in sent.fields if each.name == ADDITIONAL.name))
+                share_profile(hits)
+                new = {hit["id"]: row for hit, row in zip(hits, rows, strict=True) if hit["id"] not in placed}
+                taken = list(new)[: limit - len(places)]
+                placed.update(taken)
+                places += [new[uuid] for uuid in taken]
+                places += [None] * (limit - len(places))
+            limit = _next_limit(len(places), refused)
+        return [row for row in places[offset:end] if row is not None]
 
 
-def _uuids(request: ClassRequest) -> ClassRequest:
-    return replace(request.with_fields([ADDITIONAL.with_fields([OWN_UUID])]), hidden=())
+def _hits(rows: Rows, key: str = ADDITIONAL.key) -> Rows:
+    return [row[key] for row in rows]
 
 
-def _limits(first: int, end: int, most: int) -> list[int]:
-    """Return the limits of the searches up to the result `end`. They stop at `most`, unless `end` is beyond it."""
-    limits = [first]
-    while (last := limits[-1]) < end:
-        limits.append(most if last < most < 2 * last else 2 * last)
-    return limits
+def _next_limit(last: int, refused: int | None) -> int:
+    """Return the limit of the search after one with the limit `last`. The server has `refused` a limit as too high.
+
+    >>> _next_limit(20, None), _next_limit(6400, None), _next_limit(320, 640)
+    (40, 10000, 480)
+    """
+    if refused is not None:
+        return (last + refused) // 2
+    return MOST_RESULTS if last < MOST_RESULTS < 2 * last else 2 * last

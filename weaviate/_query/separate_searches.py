@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING, TypeAlias, TypeVar
 
 from weaviate._core.definitions import section
 from weaviate.search.argument_types import check_query
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
@@ -15,6 +16,8 @@ if TYPE_CHECKING:
     from weaviate._query.staged_query import StageFlow
     from weaviate.search.fields import SelectedField
     from weaviate.types import JsonObject
+
+S = TypeVar("S", bound="SeparateSearch")
 
 Ask: TypeAlias = "Callable[[Sequence[SelectedField]], StageFlow[JsonObject]]"
 """A function that sends the document with the given root fields, and returns its answer."""
@@ -71,3 +74,14 @@ def answer_without(
     if rest := [left for root, left in kept if left.selection or not root.fields]:
         return (yield from ask(rest))
     return {"data": {}}
+
+
+def answer_apart(
+    searches: Sequence[S], roots: Iterable[SelectedField], ask: Ask, rows: Callable[[S], StageFlow[Rows]]
+) -> StageFlow[JsonObject]:
+    """Answer a document: send all other classes in one request, and then add the `rows` of each search."""
+    answer = yield from answer_without(searches, roots, ask)
+    for search in searches:
+        if is_object(answer.get("data")):
+            answer = yield from search.added_to(answer, rows(search))
+    return answer

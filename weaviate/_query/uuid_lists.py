@@ -56,6 +56,11 @@ def needs_parts(where: Any, error: BaseException) -> bool:
     return not exceeds_message_size(refusal.response.text) and len(_uuids_in(where)) > 1
 
 
+def has_at_most(number: int, where: JsonObject) -> bool:
+    """Return True if the lists of uuids in a filter leave at most `number` objects that can match."""
+    return _matches_only_listed(where) and len(_uuids_in(where)) <= number
+
+
 def _halves(where: JsonObject) -> list[JsonObject]:
     """Return a filter for the matches with the lower uuids, and one for the others."""
     uuids = _uuids_in(where)

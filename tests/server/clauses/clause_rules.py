@@ -37,35 +37,20 @@ def required_warning(draft):
 
 def announced_faults(draft):
     """Yield words of the warnings about bugs of the server. A query that gives one may have a wrong result."""
-    if draft.offset and draft.has("with_autocut"):
-        yield "applies autocut to each page"
-    if draft.offset and draft.group:
-        yield "groups other objects for each page"
     if draft.max_distance and draft.has("with_boost"):
         yield "only after the boost has chosen the page"
-    is_filtered = draft.filters or draft.shelf.name == "ExpiringOffer"
-    if is_filtered and draft.has("with_hybrid") and not draft.depth:
-        yield "ignores the filter of this aggregate"
     if draft.shelf.name == "ShardedOffer" and draft.object_limit:
         yield "applies the object limit to each shard"
-    if draft.shelf.name == "ShardedOffer" and draft.group and draft.limit:
-        yield "each shard counts only its own most frequent values"
 
 
 def allowed_warnings(draft):
     """Yield words of the other warnings that a query may give. They excuse no wrong result."""
     if draft.has("with_where") and draft.has("and_where"):
         yield "with_where"
-    if draft.offset and draft.keyword and not draft.depth:
-        yield "Give all pages the same depth"
-    if is_shifted(draft):
-        yield "ranks other objects for each page"
-    if draft.has("with_hybrid") and not draft.depth and draft.offset + page_size(draft) > 100:
-        yield "ranks only the first 100 results"
     if draft.has("with_hybrid") and draft.group and draft.limit and not (draft.depth or draft.object_limit):
         yield "aggregates only the best 100 results"  # a part of the groups does not show the total
     if draft.filters and draft.limit and not (draft.searches or draft.has("with_offset", "with_sort")):
-        yield "give the first page the offset 0"  # local mode says on purpose that a server picks other matches
+        yield "or a limit above 1"  # local mode says on purpose that a server picks other matches
 
 
 def allowed_errors(draft):
@@ -74,6 +59,12 @@ def allowed_errors(draft):
         yield from SECOND_SEARCH_ERRORS
     if draft.depth and draft.has("with_after", "with_group_by", "with_mmr", "with_sort"):
         yield "with depth can't be combined"
+    if draft.offset and draft.has("with_autocut") and not draft.depth:
+        yield "applies autocut to each page"
+    if draft.offset and draft.group:
+        yield "groups other objects for each page"
+    if draft.has_grouped_task and draft.max_distance and draft.has("with_boost", "with_mmr", "with_sort"):
+        yield "runs a grouped task before it applies the distance"
     if draft.cursor and not is_plain_cursor(draft):
         yield "after"
     if draft.sort_keys and draft.has("with_bm25", "with_hybrid", "with_boost", "with_group_by", "with_mmr"):
@@ -145,12 +136,14 @@ def best_matches(draft, number):
     return [offer for offer in offers if offer.uuid in candidates][:number]
 
 
-def is_shifted(draft):
-    """Return True if the ranking of a page with combined vectors begins with other objects than earlier pages had."""
-    if len(draft.searched_vectors) == 1 or draft.depth:
-        return False
-    ranking = best_matches(draft, draft.offset + page_size(draft))
-    return ranking[: draft.offset] != best_matches(draft, draft.offset)
+def sorted_page_of_search(draft):
+    """Return a page of a sorted vector search. It continues the first page with what each doubled limit adds."""
+    limit = page_size(draft)
+    shown = sorted_by(best_matches(draft, limit), draft.sort_keys)
+    while limit < draft.offset + page_size(draft):
+        limit *= 2
+        shown += [offer for offer in sorted_by(best_matches(draft, limit), draft.sort_keys) if offer not in shown]
+    return shown[draft.offset : draft.offset + page_size(draft)]
 
 
 def total(draft):
@@ -236,34 +229,24 @@ def check_page(draft, found):
     if draft.vector:  # only the nearest objects are sorted
         offers = best_matches(draft, draft.depth or end)[:end]
     page = sorted_by(offers, draft.sort_keys)[draft.offset : end]
-    if may_be_short(draft):
-        assert len(found) <= len(page), f"too many rows: {len(found)}"
-    else:
-        check("number of rows", len(found), len(page))
+    if draft.vector and draft.sort_keys and draft.limit and draft.offset % draft.limit == 0:
+        page = sorted_page_of_search(draft)
+    check("number of rows", len(found), len(page))
     if is_page_known(draft):
         check("page", set(stocks(found)), set(stocks(page)))
 
 
-def sorts_candidates_of_shards(draft):
-    return bool(draft.vector and draft.sort_keys) and draft.shelf.name == "ShardedOffer"
-
-
-def may_be_short(draft):
-    """Return True if the server can lose rows, because it applies the distance to a page that it has sorted."""
-    return sorts_candidates_of_shards(draft) and bool(draft.max_distance and draft.limit)
-
-
 def is_page_known(draft):
-    """Return False if the page depends on keyword scores, or on the candidates of each vector or shard."""
+    """Return False if the page depends on keyword scores, or on the candidates of each vector."""
     if draft.has("with_bm25", "with_hybrid") or (len(draft.searched_vectors) > 1 and not draft.depth):
         return False
-    return is_ordered(draft) and not sorts_candidates_of_shards(draft)
+    return is_ordered(draft)
 
 
 def check_reshaped_rows(draft, found):
     most = GROUPS if draft.group else draft.mmr_limit or draft.limit or 100
     assert len(found) <= most, f"too many rows: {len(found)}"
-    assert found or draft.offset or may_be_short(draft) or not matches(draft), "no rows"
+    assert found or draft.offset or not matches(draft), "no rows"
     if draft.group:
         check("different groups", len({getattr(offer, draft.group) for offer in found}), len(found))
     if is_cut_known(draft):

@@ -54,8 +54,8 @@ ANCESTORS, TWO_PATHS = "two ancestors", "two paths that share no object"
 PAGES = {
     "Equal": (1, 1, 1, lambda page: page.with_where(CHAIRS)),
     "words": (1, 1, 1, lambda page: page.with_where(Item.title.has_words("red"))),
-    "price range": (2, 2, 2, lambda page: page.with_where(CHEAP)),
-    "in stock": (2, 2, 2, lambda page: page.with_where(Item.stock > 0)),
+    "price range": (1, 1, 1, lambda page: page.with_where(CHEAP)),
+    "in stock": (1, 1, 1, lambda page: page.with_where(Item.stock > 0)),
     "newest": (1, 1, 2, lambda page: page.with_sort(NEWEST_FIRST)),
     "Equal, newest": (1, 1, 2, lambda page: page.with_where(CHAIRS).with_sort(NEWEST_FIRST)),
     "required, ascending": (1, 1, 2, lambda page: page.with_sort(Item.price.asc())),

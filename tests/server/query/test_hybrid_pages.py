@@ -9,6 +9,7 @@ import weaviate
 from tests.support import definitions
 from tests.support.definitions import prop, uid
 from tests.support.servers import NEWEST
+from weaviate.exceptions import QueryValueError
 
 pytestmark = pytest.mark.not_for("file", "reopened", "http", "http_without_graphql", reason="the same as other forms")
 ON_FEWER_SERVERS = pytest.mark.not_for("1.30", NEWEST, reason="the same as the other servers")
@@ -72,20 +73,19 @@ def test_pages_are_the_parts_of_one_ranking_and_the_facets_count_them(client, na
         assert counts == Counter(row["team"] for row in whole)
 
 
-def test_without_a_depth_deep_pages_and_the_total_are_cut_with_a_warning(client, name, back_end):
+def test_without_a_depth_deep_pages_are_full_and_the_total_is_cut_with_a_warning(client, name, back_end):
     keywords = SEARCH | {"alpha": 0}
     tickets = client.query.get(name, ["team"]).with_hybrid(**keywords).with_limit(20)
     count = client.query.aggregate(name).with_hybrid(**keywords).with_meta_count()
+    plain = client.with_options(repairs=False).query.get(name, ["team"]).with_hybrid(**keywords).with_limit(20)
 
-    assert len(rows(tickets.copy().with_offset(80))) == 20
-    with pytest.warns(UserWarning, match=rf"hybrid search of {name} .* with_hybrid\(\.\.\., depth=1000\)"):
-        beyond = rows(tickets.with_offset(90))
+    assert len(rows(tickets.with_offset(90))) == 20
     with pytest.warns(UserWarning, match="only the best 100 results .* depth=1000"):
-        total = rows(count)
+        total = rows(count.copy())
     with pytest.warns(UserWarning, match="only the best 100 results"):  # the limit hides the sum of the counts
         rows(count.with_group_by_filter(["team"]).with_limit(1))
 
-    assert len(beyond) == (20 if back_end.version == "1.24" else 10)
+    assert len(rows(plain.with_offset(90))) == (20 if back_end.version == "1.24" else 10)
     assert total == [{"meta": {"count": 100}}]
 
 
@@ -111,15 +111,12 @@ def test_a_distance_autocut_and_a_boost_apply_to_the_whole_ranking(client, name)
 
 
 @ON_FEWER_SERVERS
-def test_keyword_pages_repeat_objects_with_equal_scores_unless_they_have_a_depth(client, name):
+def test_keyword_and_hybrid_pages_order_equal_scores_alike_with_a_depth(client, name):
     tickets = client.query.get(name, ["n"])
 
-    with pytest.warns(UserWarning, match="differently for each page"):
-        plain = pages(tickets.copy().with_bm25("printer", ["subject"]), 5, 20)
     ranked = pages(tickets.copy().with_bm25("printer", ["subject"], depth=1000), 5, 20)
     by_hybrid = pages(tickets.with_hybrid("printer", alpha=0, properties=["subject"], depth=1000), 5, 20)
 
-    assert len({row["n"] for page in plain for row in page}) < 20
     assert len({row["n"] for page in ranked for row in page}) == 20
     assert by_hybrid == ranked
 
@@ -149,35 +146,21 @@ def test_keyword_pages_need_no_target_in_a_class_with_named_vectors(client, make
 
 
 @ON_FEWER_SERVERS
-def test_pages_with_autocut_or_groups_and_more_than_100_groups_warn(client, name):
-    near = client.query.get(name, ["n"]).with_near_vector(SEARCH["vector"]).with_limit(60)
-    cut = near.copy().with_autocut(1)
-    grouped = near.copy().with_group_by(["team"], 3, 1).with_additional("group { count }")
-    numbers = client.query.aggregate(name).with_group_by_filter(["n"]).with_meta_count()
+def test_later_pages_with_autocut_or_groups_are_refused(client, name):
+    def queries(client):
+        near = client.query.get(name, ["n"]).with_near_vector(SEARCH["vector"]).with_limit(60)
+        return near.copy().with_autocut(1), near.with_group_by(["team"], 3, 1).with_additional("group { count }")
+
+    cut, grouped = queries(client)
+    plain_cut, _ = queries(client.with_options(repairs=False))
 
     assert len(rows(cut.with_offset(0))) < 60
     assert len(rows(grouped.with_offset(0))) == 3
-    assert len(rows(numbers.copy().with_limit(OBJECTS))) == OBJECTS
-    with pytest.warns(UserWarning, match="applies autocut to each page"):
-        assert rows(cut.with_offset(60))  # although the first page has ended at the jump
-    with pytest.warns(UserWarning, match="groups other objects for each page"):
+    assert rows(plain_cut.with_offset(60))  # although the first page has ended at the jump
+    with pytest.raises(QueryValueError, match=r"offset 60 is refused: .* applies autocut to each page"):
+        rows(cut.with_offset(60))
+    with pytest.raises(QueryValueError, match="groups other objects for each page"):
         rows(grouped.with_offset(1))
-    with pytest.warns(UserWarning, match="only the 100 largest groups"):
-        assert len(rows(numbers)) == 100
-
-
-@pytest.mark.not_for("memory", reason="local mode counts all shards together")
-def test_counts_warn_if_the_shards_have_different_top_values(client, make_class):
-    name = make_class(prop("tag", "text"), shardingConfig={"desiredCount": 2})
-    client.batch.import_objects([{"tag": f"tag{n}"} for n in range(40)], name)
-    tags = client.query.aggregate(name)
-    groups = tags.copy().with_group_by_filter(["tag"]).with_meta_count()
-
-    tags.copy().with_fields("tag { topOccurrences(limit: 40) { occurs } }").do()
-    groups.with_limit(40).do()
-    for query in tags.with_fields("tag { topOccurrences { occurs } }"), groups.with_limit(5):
-        with pytest.warns(UserWarning, match="each shard counts only its own most frequent values"):
-            query.do()
 
 
 @pytest.mark.filterwarnings("ignore:.*as it was written in a REST batch")

@@ -449,17 +449,18 @@ def test_an_object_limit_in_several_shards(client, make_class, back_end):
 
 
 def test_a_filter_and_properties_in_a_hybrid_aggregate(client, name):
-    query = client.query.aggregate(name).with_meta_count().with_object_limit(9)
     client.schema.property.create(name, prop("note", "text"))
     client.data_object.create({"note": "tides"}, name)
     ignores_filter = faults.HYBRID_FILTER.is_in(release_numbers(client.get_meta()["version"]))  # local mode does too
 
-    with pytest.warns(UserWarning, match="ignores the filter") if ignores_filter else nullcontext():
-        filtered = query.copy().with_hybrid("sea0", alpha=0, vector=[1, 0]).with_where(ALL | {"valueInt": 1}).do()
-    with pytest.warns(UserWarning, match="ignores the properties"):
-        in_titles = query.with_hybrid("tides", alpha=0, vector=[1, 0], properties=["title"]).do()
+    def counts(client):
+        query = client.query.aggregate(name).with_meta_count().with_object_limit(9)
+        filtered = query.copy().with_hybrid("sea0", alpha=0, vector=[1, 0]).with_where(ALL | {"valueInt": 1})
+        in_titles = query.with_hybrid("tides", alpha=0, vector=[1, 0], properties=["title"])
+        return numbers(filtered.do()), numbers(in_titles.do())
 
-    assert (numbers(filtered), numbers(in_titles)) == ([int(ignores_filter)], [1])
+    assert counts(client.with_options(repairs=False)) == ([int(ignores_filter)], [1])
+    assert counts(client) == ([0], [0])
 
 
 @pytest.mark.since("1.30")

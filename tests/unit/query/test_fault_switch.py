@@ -79,21 +79,15 @@ def test_a_delete_keeps_its_guard_until_the_last_of_its_faults_is_fixed(monkeypa
     assert (b"GreaterThan" in delete.content) == is_guarded
 
 
-@pytest.mark.parametrize(
-    ("name", "clause"),
-    [
-        ("RANGE_PAGE", lambda query: query.with_where({"path": ["n"], "operator": "GreaterThan", "valueNumber": 0})),
-        ("KEYWORD_PAGE", lambda query: query.with_bm25("sea").with_offset(1)),
-    ],
-)
-def test_a_fixed_bug_gives_no_warning(weaviate_local, monkeypatch, name, clause):
+def test_a_fixed_bug_gives_no_warning(weaviate_local, monkeypatch):
     for n in (3.5, 2.5, 1.5):
-        weaviate_local.data_object.create({"n": n, "title": "sea"}, "Article")
-    query = clause(weaviate_local.query.get("Article", ["n"]).with_limit(1))
+        weaviate_local.data_object.create({"n": n}, "Article")
+    above_zero = {"path": ["n"], "operator": "GreaterThan", "valueNumber": 0}
+    query = weaviate_local.query.get("Article", ["n"]).with_where(above_zero).with_limit(1)
     with pytest.warns(UserWarning, match="repeat and skip"):
         answer = query.do()
 
-    monkeypatch.setattr(server_faults, name, replace(getattr(server_faults, name), fixed=((1, 39),)))
+    monkeypatch.setattr(server_faults, "RANGE_PAGE", replace(server_faults.RANGE_PAGE, fixed=((1, 39),)))
 
     assert query.do() == answer
 

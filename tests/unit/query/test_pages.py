@@ -1,11 +1,13 @@
 """The shortcuts of the workarounds for pages save requests, and change no answer."""
 
 import json
+import re
 
 import pytest
 
 from tests.support.definitions import rows, typed, uid
 from tests.support.stand_ins import DisguisedLocalMode, answer
+from weaviate import classes as wv
 from weaviate.connect import server_apis
 
 pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
@@ -13,6 +15,14 @@ pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarnin
 EVEN = {"path": ["rest"], "operator": "Equal", "valueInt": 0}
 FROM_TEN = {"path": ["n"], "operator": "GreaterThanEqual", "valueInt": 10}
 CLASS = "GET /v1/schema/Offer"
+
+
+class Offer(wv.Model):
+    __collection__ = "Offer"
+
+    additional = wv.Additional()
+    n = wv.Int("n", required=True)
+    rest = wv.Int("rest", required=True)
 
 
 def create(server, size=12, shards=1):
@@ -100,6 +110,44 @@ def test_without_the_class_only_a_page_in_uuid_order_warns(server, client):
         assert rows(even_page(client, offset=5)) == [{"n": 10}]
 
     assert [request.method for request in server.requests] == ["POST", "GET"]
+
+
+def test_without_the_class_a_first_page_is_quiet_and_looks_it_up_once_a_minute(server, client):
+    for n, uuid in (20, uid(20)), (22, uid(22)):
+        client.data_object.create({"n": n, "rest": 2}, "Offer", uuid)
+    server.answers["/schema/"] = answer(403)
+    client = server.client(query_api="graphql")
+    filtered = client.query.get(Offer).with_where(Offer.rest == 2).with_limit(2)
+    newest = client.query.get(Offer).with_sort(Offer.n.desc()).with_limit(2)
+
+    assert [sent_for(server, query.do).count(CLASS) for query in (filtered, filtered, newest)] == [1, 0, 0]
+    assert [offer.n for offer in (*filtered.do(), *newest.do())] == [20, 22, 22, 20]
+
+
+def test_a_first_page_that_no_page_can_follow_is_the_only_request(server):
+    create(server, shards=3)
+    query = server.client(query_api="graphql").query.get(Offer).with_limit(2)
+    short = query.copy().with_where(Offer.n == 3)
+    listed = query.with_where({"path": ["id"], "operator": "ContainsAny", "valueText": [uid(1), uid(2)]})
+
+    assert [len(sent_for(server, each.do)) for each in (short, listed)] == [1, 1]
+
+
+def test_unsorted_pages_of_all_ranges_share_one_sample(server, client):
+    def page(lowest):
+        return client.query.get("Offer", "n").with_where(FROM_TEN | {"valueInt": lowest}).with_limit(3)
+
+    assert [samples_in(sent_for(server, page(lowest).do)) for lowest in (1, 2)] == [1, 0]
+
+
+@pytest.mark.parametrize(("offset", "limits"), [(0, [25]), (20, [25, 100]), (100, [25, 100, 400, 20])])
+def test_a_page_of_a_pattern_reads_only_the_first_matches(server, client, offset, limits):
+    client.batch.import_objects([{"code": f"c{n}"} for n in range(130)], "Part")
+    pattern = {"path": ["code"], "operator": "Like", "valueText": "c*"}
+
+    sent = sent_for(server, client.query.get("Part", "code").with_where(pattern).with_limit(20).with_offset(offset).do)
+
+    assert [int(limit) for limit in re.findall(r"limit:(\d+)", "".join(sent))] == limits
 
 
 def counts_in(sent):

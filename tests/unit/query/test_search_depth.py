@@ -149,15 +149,6 @@ def test_a_keyword_search_is_sent_to_its_depth_for_every_page():
     assert "Ticket(limit:500 bm25:{query:printer})" in search
 
 
-def test_a_later_keyword_page_without_a_depth_warns_and_names_it(client):
-    query = client.query.get("Ticket", ["n"]).with_bm25("printer").with_limit(10)
-    query.with_offset(0).do()
-
-    for send in query.with_offset(10).do, lambda: client.with_options(repairs=False).query.raw(query.build()):
-        with pytest.warns(UserWarning, match=r"with_bm25\(\.\.\., depth=1000\)"):
-            assert len(send()["data"]["Get"]["Ticket"]) == 10
-
-
 def test_the_depth_of_a_keyword_search_is_checked_like_that_of_a_hybrid_search(client):
     query = client.query.get("Ticket", ["n"])
     with_depth = query.copy().with_bm25("printer", depth=5)

@@ -46,24 +46,10 @@ def test_a_far_date(client, use, near, far, side):
         USES[use](client, f"{far}-01-01T00:00:00Z")
 
 
-def test_a_filter_in_a_hybrid_aggregate():
-    query, where = client_of()[0].query, before("2024-01-01T00:00:00Z")
-    filtered = query.aggregate("Event").with_meta_count().with_where(where)
-    filtered.copy().with_hybrid("sea", alpha=1).do()
-    query.raw(query.get("Event", ["at"]).with_where(where).with_hybrid("Aggregate").build())
-
-    with pytest.warns(UserWarning, match="keyword part") as warned:
-        filtered.copy().with_hybrid("sea").do()
-        filtered.copy().with_argument("hybrid", {"query": "sea"}).do()
-        query.raw(filtered.with_hybrid("sea").build())
-
-    assert len(warned) == 3
-
-
 @pytest.mark.parametrize(
     "change",
     [
-        lambda query: query.with_where({"path": ["n"], "operator": "GreaterThan", "valueInt": 1}).with_limit(5),
+        lambda query: query.with_where({"path": ["n"], "operator": "GreaterThan", "valueInt": 1}).with_limit(1),
         lambda query: query.with_bm25("sort by offset").with_offset(0),
         lambda query: query.with_sort({"path": ["n"], "order": "desc"}).with_limit(1),
         lambda query: query.with_additional("vector"),
