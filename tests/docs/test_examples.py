@@ -235,9 +235,7 @@ TESTS_THAT_WARN = """
 import warnings
 
 def test_ours(weaviate_local):
-    tides = {"path": ["title"], "operator": "Equal", "valueText": "Tides"}
-    eels = {"path": ["title"], "operator": "Equal", "valueText": "Eels"}
-    weaviate_local.query.get("Article", ["title"]).with_where(tides).with_where(eels)
+    weaviate_local.schema.create_class({"class": "Article", "vectorIndexConfg": {}})
 
 def test_another_library():
     warnings.warn("from another library", UserWarning)
@@ -255,4 +253,5 @@ def test_the_line_of_the_guide_to_testing_raises_our_warnings_and_no_others(tmp_
 
     assert "1 failed, 1 passed" in finished.stdout, finished.stdout + finished.stderr
     assert "FAILED test_warn.py::test_ours" in finished.stdout
-    assert "WeaviateWarning: with_where was called again" in finished.stdout
+    assert "WeaviateWarning: " in finished.stdout
+    assert "vectorIndexConfg" in finished.stdout

@@ -49,7 +49,8 @@ class BaseConfigBuilder:
         vars(fork).update(vars(self), _config=dict(self._config))
         return fork
 
-    _snapshot = __copy__
+    def _snapshot(self, _call: str) -> Self:
+        return self.__copy__()
 
     def with_type(self: SelfConfig, classification_type: str) -> SelfConfig:
         """Set the type: "knn", "zeroshot", or a type of a module."""

@@ -222,7 +222,7 @@ def test_a_key_that_was_just_written_is_returned(reader, filled, name):
     reader.rest.objects.class_patch(name, uid(3), body={"class": name, "properties": {"fresh": True}})
 
     assert [extra_properties(hit) for hit in query.do()] == [{"fresh": True}]
-    assert query.with_bm25("nothing").do() == []
+    assert query.copy().with_bm25("nothing").do() == []
 
 
 def test_references_and_other_queries_come_along(reader, filled, name):

@@ -258,7 +258,7 @@ def test_a_sort_by_a_required_property_is_the_plain_request(client, post, caplog
 
     with caplog.at_level(logging.DEBUG, "weaviate"):
         alone = query.do()
-        (among_others,) = client.query.multi_get([query.with_alias("sorted")]).do()
+        (among_others,) = client.query.multi_get([query.copy().with_alias("sorted")]).do()
 
     assert [parcel.weight_grams for parcel in alone] == sorted([5, 900], reverse=order == "desc")
     assert among_others == alone

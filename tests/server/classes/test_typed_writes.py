@@ -243,7 +243,7 @@ def test_the_copy_of_a_result_refers_to_the_copy_of_its_target(client, linked, p
 
     client.batch.import_objects([*plus.base, plus], linked, tenant="south")
 
-    (copy,) = query.with_tenant("south").do()
+    (copy,) = query.copy().with_tenant("south").do()
     assert [each.code for each in copy.base] == ["basic"]
 
 

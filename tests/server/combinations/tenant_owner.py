@@ -251,7 +251,7 @@ class Owner:
     async def do_multi_get(self):
         where, uuids = self.draw_filter()
         neighbor = self.random.choice(TENANTS)
-        queries = [self.get().with_tenant(neighbor).with_alias("theirs"), self.get().with_where(where)]
+        queries = [self.get().copy().with_tenant(neighbor).with_alias("theirs"), self.get().with_where(where)]
         theirs, own = await done(self.client.query.multi_get(queries).do())
         self.check_cards(own, uuids)
         assert all(card.text.split()[1] == card.additional.tenant == neighbor for card in theirs), theirs
@@ -262,9 +262,7 @@ class Owner:
         check("texts", texts, sorted(row["text"] for row in self.rows.values()))
 
     async def do_shared_query(self):
-        """Tasks share a query. Threads share only the client, and copy the query."""
-        query = self.shared_query if isinstance(self.root, weaviate.AsyncClient) else self.shared_query.copy()
-        pending = query.with_tenant(self.tenant).do()
+        pending = self.shared_query.copy().with_tenant(self.tenant).do()
         await asyncio.sleep(0)  # as in `gather`, other tasks run between the call and its start
         self.check_cards(await done(pending), self.rows)
 
@@ -274,7 +272,7 @@ class Owner:
             lambda: self.objects.create({}, NAME, self.stored_uuid(), **self.named),
             lambda: self.objects.update({"rank": 1}, NAME, UUID(int=7), **self.named),
             lambda: self.objects.get_by_id(UUIDS[0], class_name=self.model, tenant=f"{self.tenant}-gone"),
-            lambda: self.get().with_tenant(f"{self.tenant}-gone").with_sort(self.model.rank.asc()).do(),
+            lambda: self.get().copy().with_tenant(f"{self.tenant}-gone").with_sort(self.model.rank.asc()).do(),
         ]
         try:
             await done(self.random.choice(calls)())

@@ -83,7 +83,7 @@ def test_without_a_depth_deep_pages_and_the_total_are_cut_with_a_warning(client,
     with pytest.warns(UserWarning, match="only the best 100 results .* depth=1000"):
         total = rows(count)
     with pytest.warns(UserWarning, match="only the best 100 results"):  # the limit hides the sum of the counts
-        rows(count.with_group_by_filter(["team"]).with_limit(1))
+        rows(count.copy().with_group_by_filter(["team"]).with_limit(1))
 
     assert len(beyond) == (20 if back_end.version == "1.24" else 10)
     assert total == [{"meta": {"count": 100}}]

@@ -105,7 +105,7 @@ def test_counts_are_ints_also_if_only_other_metrics_are_selected(client):
     names, ranks = Category.name.agg.top_occurrences(), Category.rank.agg.count
     query = client.query.aggregate(Category).with_fields(names, ranks)
 
-    (row,), (empty,) = query.do(), query.with_where(Category.rank > 5).do()
+    (row,), (empty,) = query.do(), query.copy().with_where(Category.rank > 5).do()
 
     assert (row.count, row[ranks], "meta" in row.to_dict()) == (1, 1, False)
     assert (empty.count, empty[ranks], empty[names]) == (0, 0, [])
@@ -124,7 +124,7 @@ def test_an_aggregate_that_has_counted_shows_only_the_metrics_that_it_gets_later
     query = client.query.aggregate(Category)
     query.do()
 
-    (row,) = query.with_fields(Category.rank.agg.count).do()
+    (row,) = query.copy().with_fields(Category.rank.agg.count).do()
 
     assert row.to_dict() == {"rank": {"count": 1}}
 

@@ -47,7 +47,7 @@ with client.batch as b:
 def search(ids):
     query = client.query.get("Article", "title").with_where(RECENT)
     if ids:
-        query.with_where({"path": "id", "operator": "ContainsAny", "valueText": ids})  # ! replaces the earlier
+        query.with_where({"path": "id", "operator": "ContainsAny", "valueText": ids})  # ! already has a filter
     return query.do()
 ## second filter in independent branches
 def search(request):
@@ -55,13 +55,20 @@ def search(request):
     if request.args.get("recent"):
         query = query.with_where(RECENT)
     if request.args.get("tides"):
-        query = query.with_where(TIDES)  # ! replaces the earlier
+        query = query.with_where(TIDES)  # ! already has a filter
+    return query.do()
+## second filter that includes the first
+def search(title, recent):
+    where = {"path": ["title"], "operator": "Equal", "valueText": title}
+    query = client.query.get("Article", "title").with_where(where)
+    if recent:
+        query = query.with_where({"operator": "And", "operands": [where, RECENT]})  # ! already has a filter
     return query.do()
 ## second filter in a loop
 def search(filters):
     query = client.query.get("Article", "title")
     for name, value in filters.items():
-        query = query.with_where({"path": [name], "operator": "Equal", "valueText": value})  # ! replaces the earlier
+        query = query.with_where({"path": [name], "operator": "Equal", "valueText": value})  # ! already has a filter
     return query.do()
 ## one of several branches
 def search(mode):
@@ -375,12 +382,12 @@ def search(model):
 query = client.query.get("Article", "title")
 if hasattr(query, "with_magic"):
     query.with_magic()
-## a second filter that includes the first
+## a second filter by and_where
 def search(title, recent):
     where = {"path": ["title"], "operator": "Equal", "valueText": title}
     query = client.query.get("Article", "title").with_where(where)
     if recent:
-        query = query.with_where({"operator": "And", "operands": [where, RECENT]})
+        query = query.and_where(RECENT)
     return query.do()
 ## a computed class that may be any class
 def search(name, prefix):

@@ -64,7 +64,7 @@ def test_sorting_and_an_offset_apply_to_all_objects_within_a_distance(api, count
         client.batch.import_objects(rows, "Article")
         query = client.query.get("Article", ["n"]).with_near_vector([1, 0], distance=0.5).with_offset(offset)
         nearest_first = query.do()["data"]["Get"]["Article"]
-        highest_first = query.with_sort({"path": ["n"], "order": "desc"}).do()["data"]["Get"]["Article"]
+        highest_first = query.copy().with_sort({"path": ["n"], "order": "desc"}).do()["data"]["Get"]["Article"]
 
     assert [row["n"] for row in nearest_first] == list(range(count))[offset:]
     assert [row["n"] for row in highest_first] == list(reversed(range(count)))[offset:]

@@ -6,7 +6,7 @@ import inspect
 import re
 import warnings
 from dataclasses import dataclass, field, replace
-from itertools import combinations, count, pairwise
+from itertools import combinations, count
 from typing import TYPE_CHECKING, Any, cast
 
 from graphql import GraphQLError
@@ -32,7 +32,7 @@ from weaviate.gql.where import plain_where
 from weaviate.search.graphql_errors import is_unknown_class
 from weaviate.search.introspection import is_introspection
 from weaviate.search.translation import Translation
-from weaviate.types import is_list_or_tuple, is_object
+from weaviate.types import is_list_or_tuple
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -46,7 +46,6 @@ if TYPE_CHECKING:
 
 _ERRORS = (WeaviateBaseError, GraphQLError, KeyError, TypeError, ValueError)
 _ABOUT_A_NAME = re.compile("Cannot query field|Unknown (argument|type)|is not defined|has no (property|key)")
-_REPLACED = "replaces the earlier"
 _MOST_HOLES = 5
 _STEPS_OF_A_CALL = 10
 
@@ -262,9 +261,6 @@ class Replay:
                 if self._call(method, prompts, may_conflict=False) is not None:
                     states.append((step, builder))
         self.builder = builder
-        filters = [step for step in steps if step.name == "with_where" and step.args]
-        keeping = [later for earlier, later in pairwise(filters) if _has_operand(later.args[0], earlier.args[0])]
-        self.problems = [each for each in self.problems if each.step not in keeping or _REPLACED not in each.message]
         # Clauses that are missing here may be in a computed part, or in code that is not followed.
         errors = self._errors(builder, is_complete=is_complete and self.is_whole)
         for message in errors:
@@ -389,12 +385,6 @@ class Replay:
             map(is_unknown, [*step.args, *step.keywords.values()])
         )
         return result
-
-
-def _has_operand(where: Any, operand: Any) -> bool:
-    """Return True if the filter `where` contains the filter `operand` among its operands, at any depth."""
-    operands = where.get("operands") if is_object(where) else None
-    return is_list_or_tuple(operands) and any(each == operand or _has_operand(each, operand) for each in operands)
 
 
 def _returns_builder(method: Callable[..., Any]) -> bool:

@@ -1,0 +1,279 @@
+"""A builder refuses a change that could give one caller the rows of another, and accepts the loops of right programs."""
+
+import copy
+import pickle
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+
+import numpy as np
+import pytest
+
+import weaviate
+from tests.support.definitions import prop, rows
+from tests.support.expiring_classes import typed
+from weaviate.exceptions import QueryValueError, WeaviateGraphQLError
+from weaviate.gql.get import GetBuilder
+
+DEFINITION = {
+    "class": "Order",
+    "vectorizer": "none",
+    "multiTenancyConfig": {"enabled": True},
+    "properties": [prop("owner", "text", tokenization="field"), prop("title", "text"), prop("n", "int")],
+}
+Order = typed(DEFINITION)
+SMALL = {"path": ["n"], "operator": "LessThan", "valueInt": 3}
+POSITIVE = {"path": ["n"], "operator": "GreaterThan", "valueInt": 0}
+BY_NUMBER = {"path": ["n"], "order": "asc"}
+
+
+@dataclass
+class Hit:
+    n: int | None
+
+
+@pytest.fixture
+def client():
+    """A client whose default tenant is "anna". Each of two tenants has the numbers 0 to 3."""
+    with weaviate.Client(":memory:") as client:
+        client.schema.create_class(DEFINITION)
+        client.schema.add_class_tenants("Order", ["anna", "ben"])
+        for name in "anna", "ben":
+            orders = [{"owner": name, "title": "sea", "n": n, "vector": [1, n]} for n in range(4)]
+            client.batch.import_objects(orders, "Order", tenant=name)
+        yield client.with_options(tenant="anna")
+
+
+@pytest.fixture
+def query(client):
+    return client.query.get("Order", ["owner", "n"])
+
+
+def values(query, name="n"):
+    return [row[name] for row in rows(query)]
+
+
+def in_new_thread(function, *arguments):
+    with ThreadPoolExecutor(1) as pool:
+        return pool.submit(function, *arguments).result()
+
+
+# One filter, one tenant, one search
+
+
+@pytest.mark.parametrize(
+    "start",
+    [
+        lambda query: query.with_where(SMALL),
+        lambda query: query.and_where(SMALL),
+        lambda query: query.with_where(SMALL).copy(),
+    ],
+)
+def test_a_second_filter_raises_and_the_first_still_applies(query, start):
+    query = start(query)
+
+    with pytest.raises(QueryValueError, match="and_where"):
+        query.with_where(POSITIVE)
+
+    assert sorted(values(query)) == [0, 1, 2]
+
+
+def test_a_part_of_the_filter_is_no_repetition(query):
+    query.with_where(SMALL).and_where(POSITIVE)
+
+    with pytest.raises(QueryValueError, match="and_where"):
+        query.with_where(SMALL)
+
+
+def test_a_whole_value_is_no_repetition_of_its_words(client):
+    query = client.query.get(Order).with_where(Order.title.has_words("sea"))
+
+    with pytest.raises(QueryValueError, match="and_where"):
+        query.with_where(Order.title == "sea")
+
+
+def test_only_one_of_two_threads_gets_its_tenant_into_a_query(query):
+    both_built = threading.Barrier(2, timeout=60)
+
+    def request(name):
+        try:
+            query.with_tenant(name)
+        except QueryValueError as error:
+            assert "copy()" in str(error)
+            return None
+        finally:
+            both_built.wait()
+        return set(values(query, "owner"))
+
+    with ThreadPoolExecutor(2) as pool:
+        assert list(pool.map(request, ["anna", "ben"])) in ([{"anna"}, None], [None, {"ben"}])
+
+
+def test_the_default_tenant_and_the_tenant_of_a_copy_can_be_replaced(query):
+    assert set(values(query.with_tenant("ben"), "owner")) == {"ben"}
+    assert set(values(query.copy().with_tenant("anna"), "owner")) == {"anna"}
+
+
+@pytest.mark.parametrize("method", ["with_bm25", "with_hybrid"])
+def test_a_second_search_raises_and_the_first_stays(query, method):
+    getattr(query, method)("sea")
+
+    with pytest.raises(QueryValueError, match=rf"copy\(\)\.{method}"):
+        getattr(query, method)("bread")
+
+    assert "sea" in query.build()
+
+
+# After a query was sent
+
+CHANGES = {
+    "with_where": lambda query: query.with_where(SMALL),
+    "and_where": lambda query: query.and_where(SMALL),
+    "tenant": lambda query: query.with_tenant("ben"),
+    "keywords": lambda query: query.with_bm25("sea"),
+    "vector": lambda query: query.with_near_vector([1, 0]),
+    "sort": lambda query: query.with_sort(BY_NUMBER),
+    "consistency level": lambda query: query.with_consistency_level("ALL"),
+    "additional": lambda query: query.with_additional("vector"),
+    "prompt": lambda query: query.with_generate("Say {title}"),
+    "reranker": lambda query: query.with_rerank("title", "sea"),
+    "alias": lambda query: query.with_alias("mine"),
+}
+SENDS = {
+    "do": lambda _, query: query.do(),
+    "first": lambda _, query: query.first(),
+    "into": lambda _, query: query.into(Hit).do(),
+    "multi_get": lambda client, query: client.query.multi_get([query]).do(),
+    "into in multi_get": lambda client, query: client.query.multi_get([query.into(Hit)]).do(),
+}
+
+
+@pytest.mark.parametrize("change", CHANGES.values(), ids=CHANGES)
+def test_a_sent_query_refuses_a_change_that_its_copies_take(query, change):
+    before = query.do(), query.build()
+
+    with pytest.raises(QueryValueError, match=r"was sent.* query\.copy\(\)"):
+        change(query)
+
+    assert (query.do(), query.build()) == before
+    for fork in query.copy(), copy.copy(query), copy.deepcopy(query):
+        assert change(fork).build() != query.build()
+
+
+@pytest.mark.parametrize("send", SENDS.values(), ids=SENDS)
+def test_the_filter_of_one_request_is_not_added_to_the_next(client, send):
+    shared = client.query.get(Order)
+    send(client, shared.and_where(Order.n == 1))
+
+    with pytest.raises(QueryValueError, match="was sent"):
+        shared.and_where(Order.n == 2)
+
+
+def test_requests_may_share_a_query_that_they_change_after_into(client):
+    shared = client.query.get(Order)
+
+    assert [shared.into(Hit).and_where(Order.n == n).do() for n in (1, 2)] == [[Hit(1)], [Hit(2)]]
+
+
+def test_a_sent_aggregate_takes_no_other_metrics(client):
+    by_name = client.query.aggregate("Order").with_fields("n { sum }")
+    of_class = client.query.aggregate(Order).with_fields(Order.n.agg.sum)
+    by_name.do()
+    of_class.do()
+
+    by_name.with_fields("n { sum }")
+    of_class.with_fields(Order.n.agg.sum)
+    for change in by_name.with_meta_count, lambda: of_class.with_fields(Order.n.agg.mean):
+        with pytest.raises(QueryValueError, match="its selection can't change"):
+            change()
+
+
+def test_a_loop_over_pages_may_repeat_its_clauses(query):
+    both = {"operator": "And", "operands": [SMALL, {**SMALL, "valueInt": 9}]}
+
+    def page(offset):
+        query.with_tenant("ben").and_where(both).and_where(POSITIVE).with_sort(BY_NUMBER).with_additional("id")
+        return values(query.with_limit(1).with_offset(offset))
+
+    assert [page(offset) for offset in range(3)] == [[1], [2], []]
+
+
+def test_a_loop_over_pages_may_repeat_its_filter_and_its_search(query):
+    def page(offset):
+        query.with_where(dict(SMALL)).with_hybrid("sea", vector=np.array([1.0, 0.0]))
+        return values(query.with_limit(2).with_offset(offset))
+
+    assert sorted(page(0) + page(2)) == [0, 1, 2]
+
+
+def test_a_counted_query_can_be_sorted_but_not_filtered(client):
+    query = client.query.get(Order).with_where(Order.n > 0)
+
+    assert query.count() == 3
+
+    with pytest.raises(QueryValueError, match="was sent"):
+        query.and_where(Order.n > 1)
+    assert [order.n for order in query.with_sort(Order.n.desc()).with_limit(2).do()] == [3, 2]
+
+
+def test_an_unpickled_query_is_a_copy():
+    query = GetBuilder("Order", ["n"], None).with_tenant("anna")
+
+    assert "ben" in pickle.loads(pickle.dumps(query)).with_tenant("ben").build()
+
+
+# After a failure
+
+
+def test_a_query_whose_answer_has_errors_can_be_corrected(query):
+    assert "errors" in query.with_limit(1_000_000).do()
+
+    assert sorted(values(query.with_limit(10).with_where(SMALL))) == [0, 1, 2]
+
+
+@pytest.mark.parametrize("send", SENDS.values(), ids=SENDS)
+def test_the_filter_and_the_sort_of_a_failed_request_are_not_added_to_the_next(client, send):
+    shared = client.query.get(Order).with_limit(1_000_000)
+    with pytest.raises(WeaviateGraphQLError):
+        send(client, shared.and_where(Order.n == 1).with_sort(Order.n.asc()))
+
+    with pytest.raises(QueryValueError, match="was sent"):
+        shared.and_where(Order.n == 2)
+    with pytest.raises(QueryValueError, match="was sent"):
+        shared.with_sort(Order.title.asc())
+    assert [order.n for order in shared.with_limit(5).with_consistency_level("ONE").do()] == [1]
+
+
+def test_a_failure_does_not_free_a_query_that_was_answered(query):
+    query.do()
+    assert "errors" in query.with_limit(1_000_000).do()
+
+    with pytest.raises(QueryValueError, match="was sent"):
+        query.with_where(SMALL)
+
+
+# The pages of several threads
+
+
+@pytest.mark.parametrize("send", SENDS.values(), ids=SENDS)
+def test_a_thread_does_not_send_the_page_of_another(client, send):
+    shared = client.query.get(Order).with_sort(Order.n.asc()).with_limit(1)
+
+    shared.with_offset(1)
+    [theirs] = in_new_thread(lambda: shared.with_offset(2).do())
+
+    assert theirs.n == 2
+    with pytest.raises(QueryValueError, match=r"another thread has changed the offset.*copy\(\)"):
+        send(client, shared)
+
+
+def test_threads_may_take_turns_with_one_query(query):
+    query.with_sort(BY_NUMBER).with_limit(1).with_offset(0)
+
+    def read_and_advance():
+        [number] = values(query)
+        query.with_offset(number + 1)
+        return number
+
+    assert [in_new_thread(read_and_advance), read_and_advance(), in_new_thread(read_and_advance)] == [0, 1, 2]
+    assert values(query) == [3]
