@@ -1,15 +1,16 @@
-"""A typed query without a limit or a search returns all of its matches."""
+"""A typed query without a limit, an offset or a search returns all of its matches."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import section
+from weaviate._query.conditions import listed
 from weaviate._query.look_ups import UUID, LookUps, NoAnswerError
 from weaviate._query.staged_query import StagedQuery
 from weaviate._query.workaround import Workaround
-from weaviate.exceptions import QueryValueError
-from weaviate.search.thresholds import DEFAULT_LIMIT
+from weaviate.exceptions import QueryValueError, WeaviateGraphQLError
+from weaviate.search.thresholds import DEFAULT_LIMIT, MOST_RESULTS
 from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
@@ -20,10 +21,11 @@ _OF_LISTS = frozenset({"consistencyLevel", "sort", "tenant", "where"})
 
 
 class AllMatches(Workaround[StagedQuery, JsonObject]):
-    """Repeat a typed list that fills the server's default limit, with a limit above the number of its matches.
+    """Repeat a typed list that fills the server's default limit, with the highest limit that the server accepts.
 
-    Cost: none below 100 objects. Otherwise the uuids of the matches, and the second query. A model never runs twice,
-    and never on more than 100 objects, so its query is checked first.
+    Cost: none below 100 objects. Otherwise the uuids of the matches, and the second query. The uuids come first, so
+    that a list which is too long is refused before its objects are transferred.
+    A model never runs twice, and never on more than 100 objects. So a list that calls one is checked in advance.
     """
 
     name = "a list without a limit"
@@ -35,33 +37,51 @@ class AllMatches(Workaround[StagedQuery, JsonObject]):
         lists = [(root, request) for root, request in query.classes() if _is_list(request)]
         for _, request in lists:
             if request.calls_models:
-                yield from self._limit_for(request, DEFAULT_LIMIT + 1)
+                yield from self._limit_above_matches(request, DEFAULT_LIMIT + 1)
         answer: JsonObject = yield query
+        if answer.get("errors"):
+            return answer
         for root, request in lists:
-            by_class = section(answer.get("data"), root.key)
-            if len(by_class.get(request.key) or ()) == DEFAULT_LIMIT and not request.calls_models:
-                whole = request.changed(limit=(yield from self._limit_for(request)))
-                again: JsonObject = yield query.with_roots([root.with_fields([whole])], self.name)
-                if again.get("errors"):
-                    return again
-                by_class[request.key] = again["data"][root.key][request.key]
+            if request.calls_models or len(_rows_in(answer, root.key, request)) < DEFAULT_LIMIT:
+                continue
+            limit = yield from self._limit_above_matches(request, MOST_RESULTS)
+            whole: JsonObject = yield query.with_roots([root.with_fields([request.changed(limit=limit)])], self.name)
+            if whole.get("errors"):
+                return whole
+            rows = _rows_in(whole, root.key, request)
+            if len(rows) >= limit:  # objects were written in between
+                raise _too_many(request, limit)
+            answer["data"][root.key][request.key] = rows
         return answer
 
-    def _limit_for(self, request: ClassRequest, *most: int) -> StageFlow[int]:
-        """Return a limit that is above the number of matches, or raise if there is none."""
+    def _limit_above_matches(self, request: ClassRequest, most: int) -> StageFlow[int]:
+        """Return `most`, or the server's maximum if that is lower. Raises if a list has that many matches."""
         server = LookUps(self.server.query, "Get", request.name, request.arguments.get("tenant"))
         server.reason = self.name
         try:
-            rows, limit = yield from server.first_rows(UUID, *most, where=request.where)
+            rows, limit = yield from server.first_rows(UUID, most, where=request.where)
         except NoAnswerError as error:
-            raise error.__cause__ or error from None
-        if len(rows) == limit:
-            raise QueryValueError(
-                f"this query of {request.name} has {limit:,} matches or more: say with with_limit how many you need, "
-                "or read all with data_object.iterate"
-            )
+            raise error.__cause__ or WeaviateGraphQLError([{"message": str(error)}]) from None
+        if len(rows) >= limit:
+            raise _too_many(request, limit)
         return limit
 
 
 def _is_list(request: ClassRequest) -> bool:
     return request.kind == "Get" and request.arguments.keys() <= _OF_LISTS
+
+
+def _rows_in(answer: JsonObject, root_key: str, request: ClassRequest) -> list[JsonObject]:
+    return listed(section(answer.get("data"), root_key).get(request.key))
+
+
+def _too_many(request: ClassRequest, limit: int) -> QueryValueError:
+    if request.calls_models:
+        return QueryValueError(
+            f"this query would call a model for {limit:,} or more objects of {request.name}: "
+            "set the number with with_limit"
+        )
+    return QueryValueError(
+        f"this query has {limit:,} or more matches in {request.name}, and the server returns no more than that: "
+        "set the number with with_limit, or read all with data_object.iterate"
+    )
