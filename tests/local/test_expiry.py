@@ -33,11 +33,6 @@ def name(client):
 
 
 WITH_EXPIRED = {
-    "filter": lambda client, name: client.query.get(name, ["n"]).with_where(SMALL).do(),
-    "vector": lambda client, name: client.query.get(name, ["n"]).with_near_vector([1, 0]).do(),
-    "uuids by keywords": lambda client, name: client.query.get(name).with_additional("id").with_bm25("sea").do(),
-    "count": lambda client, name: client.query.aggregate(name).with_meta_count().do(),
-    "text": lambda client, name: client.query.raw(f"{{Aggregate{{{name}{{meta{{count}}}}}}}}"),
     "iteration": lambda client, name: list(client.data_object.iterate(name)),
     "export": lambda client, name: client.data_object.export(name).to_dicts(),
     "list": lambda client, name: client.data_object.get(class_name=name),
@@ -45,6 +40,11 @@ WITH_EXPIRED = {
 }
 
 WITHOUT_EXPIRED = {
+    "filter": lambda client, name: client.query.get(name, ["n"]).with_where(SMALL).do(),
+    "vector": lambda client, name: client.query.get(name, ["n"]).with_near_vector([1, 0]).do(),
+    "uuids by keywords": lambda client, name: client.query.get(name).with_additional("id").with_bm25("sea").do(),
+    "count": lambda client, name: client.query.aggregate(name).with_meta_count().do(),
+    "text": lambda client, name: client.query.raw(f"{{Aggregate{{{name}{{meta{{count}}}}}}}}"),
     "list": lambda client, name: client.query.get(name, ["n"]).do(),
     "date": lambda client, name: client.query.get(name, ["until"]).with_where(SMALL).do(),
     "keywords": lambda client, name: client.query.get(name, ["n"]).with_bm25("sea").do(),
@@ -71,17 +71,18 @@ def test_a_call_that_gets_no_expired_objects_from_a_server_does_not_warn(client,
 
 def test_the_warning_points_to_the_line_of_the_program(client, name):
     with pytest.warns(ProductionWarning) as caught:
-        client.query.aggregate(name).with_meta_count().do()
+        client.data_object.get(class_name=name)
 
     assert [each.filename for each in caught] == [__file__]
 
 
 def test_a_file_warns_when_it_is_opened_again(tmp_path):
     with weaviate.Client(path=tmp_path / "a.db") as client:
-        name = create(client).__collection__
+        memory = create(client)
+        store(client, memory, range(1))
 
     with weaviate.Client(path=tmp_path / "a.db") as client, pytest.warns(ProductionWarning, match="expired objects"):
-        client.query.aggregate(name).with_meta_count().do()
+        client.data_object.get(class_name=memory.__collection__)
 
 
 def test_another_client_gets_a_warning_that_claims_no_right_result(client):
@@ -136,6 +137,7 @@ def test_the_client_follows_the_clock_of_a_local_transport():
 def test_a_class_without_expiry_takes_one_request_for_each_query(client, caplog):
     memory = create(client, objectTtlConfig={"enabled": False})
     store(client, memory, range(2))
+    client.query.aggregate(memory.__collection__).with_meta_count().do()  # it reads the class
     caplog.set_level(logging.DEBUG, "weaviate")
 
     client.query.aggregate(memory).with_meta_count().do()

@@ -40,6 +40,8 @@ UUID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 META = {"version": "1.39.0", "hostname": "http://[::]:8080", "modules": {}}
 NO_MESSAGES = weaviate.Config(query_api="graphql")
 """The settings for a script that reads or answers JSON."""
+HIDDEN_CLASS = httpx.Response(403, json={"error": [{"message": "forbidden"}]})
+"""The `definition` for a script that has no answer to the lookup of a query's class."""
 
 
 class Clock:

@@ -178,7 +178,7 @@ def test_a_count_asks_all_replicas_while_they_respond(connect):
 
     COUNTS["builder"](client)
 
-    assert [each.needs_all_replicas for each in node.asked] == [True]
+    assert [each.needs_all_replicas for each in node.asked] == [False, True]  # the lookup of the class, and the count
 
 
 def test_a_count_without_repairs_waits_for_a_lost_node(connect):

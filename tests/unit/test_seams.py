@@ -109,7 +109,7 @@ def test_queries_are_built_by_build(wrap):
     client.query.aggregate("Article").with_meta_count().do()
 
     assert calls == [("build", (), {})]
-    assert server.bodies == [{"query": "{Aggregate{Article{meta{count}}}}"}]
+    assert server.bodies == [None, {"query": "{Aggregate{Article{meta{count}}}}"}]
 
 
 def test_arguments_arrive_as_they_were_given(wrap):

@@ -11,11 +11,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, TypeAlias
 
-from weaviate._core.definitions import data_type_of, is_reference, properties_by_name, section
+from weaviate._core.definitions import data_type_of, is_reference, properties_by_name
 from weaviate._core.objects import without_nulls
 from weaviate._query.api_choice import choose_api
-from weaviate._query.class_request import ADDITIONAL, HIDDEN
-from weaviate._query.workarounds.second_reads import changed_at
+from weaviate._query.workarounds.second_reads import remove_uuid, with_uuid
 from weaviate._server.catalog import look_up_class
 from weaviate.gql.selection import ALL_PROPERTIES
 from weaviate.search.answer_vectors import objects_at
@@ -33,7 +32,6 @@ _Properties: TypeAlias = "Mapping[str, JsonObject]"
 """The definitions of the properties of a class or of a nested object, by name."""
 
 _REASON = "all properties"
-_UUID = new_field("id", key=f"{HIDDEN}all")
 _SUBFIELDS = {
     "geoCoordinates": ("latitude", "longitude"),
     "phoneNumber": (
@@ -79,8 +77,9 @@ def _select_by_name(query: StagedQuery) -> StageFlow[JsonObject]:
     answer: JsonObject = yield _with_property_names(query, classes) if classes else query
     for root, request in query.classes():
         if key := request.key_of(ALL_PROPERTIES):
-            for row in objects_at(answer, ["data", root.key, request.key]):
-                _remove_uuid(row, request)
+            rows = objects_at(answer, ["data", root.key, request.key])
+            remove_uuid(rows, request)
+            for row in rows:
                 row[key] = _take_properties(row, classes[request.name])
     return answer
 
@@ -115,9 +114,7 @@ def _with_property_names(query: StagedQuery, classes: Mapping[str, _Properties])
             return request
         fields = [_field_for(definition) for definition in classes[request.name].values()]
         fields += [field for field in request.fields if field.name != ALL_PROPERTIES]
-        if not _selects_additional(request):
-            fields.append(ADDITIONAL)
-        return changed_at(request.with_fields(fields), [ADDITIONAL.key], add=[_UUID])
+        return with_uuid(request.with_fields(fields))
 
     named = query.with_requests(changed, _REASON)
     named.int_properties = _with_stored_ints(query.int_properties, classes)
@@ -143,22 +140,7 @@ def _with_stored_ints(
     return merged
 
 
-def _selects_additional(request: ClassRequest) -> bool:
-    return any(field.key == ADDITIONAL.key for field in request.fields)
-
-
 # The answer
-
-
-def _remove_uuid(row: JsonObject, request: ClassRequest) -> None:
-    """Remove the uuid that `_with_property_names` has added."""
-    if not _selects_additional(request):
-        row.pop(ADDITIONAL.key, None)
-        return
-    additional = section(row, ADDITIONAL.key)
-    additional.pop(_UUID.key, None)
-    if all(value is None for value in additional.values()):
-        row[ADDITIONAL.key] = None  # as the server answers without the uuid
 
 
 def _take_properties(row: JsonObject, properties: _Properties) -> JsonObject:

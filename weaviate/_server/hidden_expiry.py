@@ -10,7 +10,7 @@ import time
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
 from math import inf
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 import orjson
 
@@ -24,8 +24,6 @@ from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
-
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.types import ClassName, JsonObject
@@ -98,27 +96,6 @@ class Expiry(NamedTuple):
         if self.start in TIMESTAMPS:
             return _date(int(item[self.start.removeprefix("_")]))
         return section(item, "properties").get(self.start)
-
-    def warn_if_shown(self, root: str, arguments: Mapping[str, Any], selected: Collection[str]) -> None:
-        """Warn if a server can answer a query by name with expired objects.
-
-        `root` is "Get" or "Aggregate", and `selected` has the names of the selected fields.
-        """
-        if self._may_be_shown(root, arguments, selected):
-            Warnings.expired_objects_read(self.definition["class"])
-
-    def _may_be_shown(self, root: str, arguments: Mapping[str, Any], selected: Collection[str]) -> bool:
-        if any(section(arguments, name).get("depth") for name in ("bm25", "hybrid")):  # it gets the filter
-            return False
-        if root == "Aggregate" or "groupBy" in arguments:
-            return True
-        if self.start in TIMESTAMPS or self.start in selected:
-            return False
-        # A keyword search and a sort without a filter load whole objects, unless a message selects no property.
-        if "bm25" not in arguments and any(name.startswith(("ask", "hybrid", "near", "where")) for name in arguments):
-            return True
-        has_property = not properties_by_name(self.definition).keys().isdisjoint(selected)
-        return not has_property and ("bm25" in arguments or "sort" in arguments)
 
 
 def _date(milliseconds: int) -> str:

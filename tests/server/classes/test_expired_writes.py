@@ -255,7 +255,7 @@ def test_a_lookup_of_more_uuids_than_before_does_not_read_the_class_again(admin,
             where = {"path": ["id"], "operator": "ContainsAny", "valueText": [str(uuid_of(n)) for n in range(size)]}
             client.query.get(memory.__collection__, ["until"]).with_where(where).do()
 
-    assert network.methods == ["POST"]
+    assert network.methods == ["POST", "POST"]  # a count shows that the short page lacks no living object
 
 
 def test_an_object_is_gone_in_the_second_in_which_it_expires(admin):

@@ -2,6 +2,7 @@
 
 import logging
 import time
+import warnings
 from datetime import UTC, datetime
 from email.utils import formatdate
 
@@ -10,7 +11,7 @@ import pytest
 
 import weaviate
 from tests.server.roles_guide import SETTINGS
-from tests.support.definitions import prop
+from tests.support.definitions import prop, rows
 from tests.support.expiring_classes import (
     DAY,
     EXPECTED_WARNINGS,
@@ -24,8 +25,8 @@ from tests.support.expiring_classes import (
 )
 from tests.support.servers import NEWEST, since
 from weaviate._core.arguments import release_numbers
-from weaviate._core.server_faults import GEO_FILTER
 from weaviate.exceptions import WeaviateGraphQLError
+from weaviate.local import ProductionWarning
 from weaviate.rbac import Permissions
 
 pytestmark = [pytest.mark.filterwarnings("error", *EXPECTED_WARNINGS), pytest.mark.usefixtures("emptied_servers")]
@@ -149,6 +150,41 @@ def test_iterations_exports_and_objects_leave_out_expired_objects(client, memory
     assert numbers(objects.get(class_name=memory, limit=3, after=uuid_of(13))) == LIVING[1:4]
     assert objects.get_by_id(uuid_of(0), class_name=memory) is None
     assert objects.get_by_id(uuid_of(14), class_name=memory).n == 14
+
+
+def test_a_query_by_name_has_the_living_objects(client, memory):
+    name = memory.__collection__
+    small = {"path": ["n"], "operator": "LessThan", "valueInt": 20}
+
+    def found(query):
+        return [row["n"] for row in rows(query)]
+
+    assert found(client.query.get(name, ["n"]).with_limit(5)) == LIVING[:5]
+    assert found(client.query.get(name, ["n"]).with_near_vector([1, 0]).with_limit(5)) == LIVING[:5]
+    assert sorted(found(client.query.get(name, ["n"]).with_where(small))) == [n for n in LIVING if n < 20]
+    total = {"data": {"Aggregate": {name: [{"meta": {"count": len(LIVING)}}]}}}
+    assert client.query.aggregate(name).with_meta_count().do() == total
+    assert client.query.raw(f"{{Aggregate{{{name}{{meta{{count}}}}}}}}") == total
+
+
+def test_a_filter_on_the_date_and_an_iteration_by_name_reach_expired_objects(client, memory):
+    name = memory.__collection__
+    overdue = {"path": ["until"], "operator": "LessThan", "valueDate": datetime.now(UTC)}
+
+    answer = client.query.aggregate(name).with_where(overdue).with_meta_count().do()
+
+    assert answer["data"]["Aggregate"][name] == [{"meta": {"count": len(EXPIRED)}}]
+    with warnings.catch_warnings(action="ignore", category=ProductionWarning):  # local mode names the typed class
+        assert len(list(client.data_object.iterate(name))) == 60
+
+
+def test_a_search_by_name_from_an_expired_object_returns_an_error(client, memory):
+    name = memory.__collection__
+
+    answer = client.query.get(name, ["n"]).with_near_object({"id": str(uuid_of(0))}).do()
+
+    assert answer["data"] == {"Get": {name: None}}
+    assert "has expired" in answer["errors"][0]["message"]
 
 
 def test_a_search_can_not_start_from_an_expired_object(client, memory):
@@ -291,11 +327,7 @@ def test_expired_objects_inside_an_area_do_not_count_as_outside_in_silence(real)
     time.sleep(2.5)  # a count can lag a second behind
 
     assert count(real.query.aggregate(memory).with_where(outside)) == 0
-    if GEO_FILTER.is_in(release_numbers(real.get_meta()["version"])):
-        with pytest.warns(UserWarning, match="counts expired objects inside the area. Add a filter on _creationTime"):
-            by_name.do()
-    else:
-        assert by_name.do()["data"]["Aggregate"][name] == [{"meta": {"count": 0}}]
+    assert by_name.do()["data"]["Aggregate"][name] == [{"meta": {"count": 0}}]
 
 
 @pytest.mark.since("1.36")  # which can delete an index
@@ -371,6 +403,27 @@ def test_a_key_for_one_tenant_gets_full_pages_of_objects(server):
     with weaviate.Client(url, weaviate.AuthApiKey(key)) as anna:
         assert numbers(anna.data_object.get(class_name=memory, tenant="anna", limit=5)) == LIVING[:5]
         assert numbers(anna.data_object.get(class_name=memory, tenant="anna", limit=5, offset=7)) == LIVING[7:12]
+
+
+@pytest.mark.starts_server("1.37")
+def test_a_key_for_one_tenant_can_search_by_name_where_it_may_not_filter(server):
+    url = server("1.37", SETTINGS).url
+    with weaviate.Client(url, weaviate.AuthApiKey("root-key")) as admin:
+        memory = create(admin, multiTenancyConfig={"enabled": True, "autoTenantCreation": True})
+        store(admin, memory, range(5), tenant="anna")
+        name, role = memory.__collection__, memory.__collection__.lower()
+        own_objects = Permissions.data(name, tenant="anna", read=True)
+        admin.roles.create(role, [Permissions.classes("*", read=True), own_objects])
+        key = admin.users.create(role)
+        admin.users.assign_roles(role, role)
+
+    with weaviate.Client(url, weaviate.AuthApiKey(key), additional_config=weaviate.Config(query_api="graphql")) as anna:
+        query = anna.query.get(name, ["n"]).with_tenant("anna").with_limit(9)
+
+        with pytest.warns(UserWarning, match="your key may not use a filter"):
+            assert len(rows(query.copy().with_hybrid("sea", vector=[1, 0]))) == 5
+        assert len(rows(query.copy().with_near_vector([1, 0]).with_offset(1))) == 4
+        assert len(rows(query)) == 5
 
 
 class WithoutClasses(httpx2.HTTPTransport):

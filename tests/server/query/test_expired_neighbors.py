@@ -161,7 +161,7 @@ def test_complete_answers_of_hfresh_do_not_warn(server, api):
 
 @APIS
 @pytest.mark.parametrize("version", since("1.38"))
-def test_repaired_counts_have_the_expired_objects_but_not_the_deleted_ones(server, version, api):
+def test_repaired_counts_have_neither_the_expired_objects_nor_the_deleted_ones(server, version, api):
     place = {"latitude": 52, "longitude": 4}
     area = {"geoCoordinates": place, "distance": {"max": 100}}
     rows = [{"n": n, "until": f"{2200 if n else 2000}-01-01T00:00:00Z", "place": place} for n in range(5)]
@@ -178,7 +178,7 @@ def test_repaired_counts_have_the_expired_objects_but_not_the_deleted_ones(serve
             {"path": ["late"], "operator": "IsNull", "valueBoolean": True},
         ):
             assert built(client, client.query.aggregate(name).with_where(where).with_meta_count()) == [
-                {"meta": {"count": 4}}
+                {"meta": {"count": 3}}
             ]
 
 

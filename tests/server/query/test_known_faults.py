@@ -253,7 +253,7 @@ def test_expired_objects_end_no_reader_early_and_repeat_no_object(url_with):
 
         assert sorted(each["properties"]["n"] for each in matches) == living
         assert sorted(each["properties"]["n"] for each in exported) == [*range(100)]
-        assert numbers(page.do()) == living[::-1][:9]
+        assert numbers(page.do()) == living[::-1][:10]
 
 
 @pytest.mark.since("1.33")
@@ -380,8 +380,8 @@ def test_a_search_that_hfresh_cuts_off_warns(client, make_class, back_end):
     assert warned(count.copy().with_hybrid("tide", vector=target, depth=1000)) == [found]
     nearest = count.copy().with_near_vector(target)
     assert numbers(nearest.with_object_limit(120).do()) == [120]
-    assert warned(nearest.with_object_limit(1000)) == [found]
-    assert warned(nearest.with_group_by_filter(["n"]).with_limit(2)) == [1, 1]
+    assert warned(nearest.copy().with_object_limit(1000)) == [found]
+    assert warned(nearest.copy().with_object_limit(1000).with_group_by_filter(["n"]).with_limit(2)) == [1, 1]
     assert len(warned(objects.copy().with_near_vector(target, distance=0.5))) == found
     assert len(warned(objects.with_hybrid("tide", vector=target, depth=1000).with_offset(100))) == found - 100
     assert numbers(count.with_where(ALL).with_hybrid("tide", vector=target, depth=1000).do()) == [150]
@@ -401,7 +401,7 @@ def test_an_aggregate_within_a_distance_in_a_flat_index(client, make_class):
     query = client.query.aggregate(name).with_near_vector([1, 0], distance=0.5).with_meta_count()
 
     assert query.do() == {"data": {"Aggregate": {name: [{"meta": {"count": 150}}]}}}
-    assert numbers(query.with_group_by_filter(["n"]).do()) == [75, 75]
+    assert numbers(query.copy().with_group_by_filter(["n"]).do()) == [75, 75]
 
 
 @pytest.fixture
@@ -945,7 +945,8 @@ def test_a_large_integer_is_not_null(client, make_class, monkeypatch, few):
     client.batch.delete_objects(name, is_null)
 
     query = client.query.get(name, ["n"])
-    assert numbers(query.do()) == numbers(query.with_where(is_null | {"valueBoolean": False}).do()) == [1, 2, 3]
+    with_value = query.copy().with_where(is_null | {"valueBoolean": False})
+    assert numbers(query.do()) == numbers(with_value.do()) == [1, 2, 3]
 
 
 def test_a_negative_zero_and_the_advice(client, make_class, check):

@@ -11,7 +11,7 @@ from graphql import GraphQLError
 
 import weaviate
 from tests.support.definitions import typed
-from tests.support.stand_ins import META, client_by, client_of
+from tests.support.stand_ins import HIDDEN_CLASS, META, client_by, client_of
 from weaviate.exceptions import QueryTypeError, QueryValueError, UnexpectedStatusCodeException, WeaviateGraphQLError
 from weaviate.gql.server_schema import ServerFeatures, build_server_schema
 
@@ -54,8 +54,8 @@ class TestDo:
         client, server = client_of(httpx.Response(200, json=answer))
 
         assert client.query.get("Article", ["title"]).do() == answer
-        assert server.lines == ["POST /v1/graphql"]
-        assert server.bodies == [{"query": "{Get{Article{title}}}"}]
+        assert server.lines == ["GET /v1/schema/Article", "POST /v1/graphql"]
+        assert server.bodies == [None, {"query": "{Get{Article{title}}}"}]
 
     def test_errors_in_the_answer_are_returned_and_logged_once(self, caplog):
         answer = {"errors": [{"message": "no such class"}, {"message": "at all"}]}
@@ -85,7 +85,7 @@ class TestDo:
 
 class TestRaw:
     def test_the_text_is_sent_as_it_is(self):
-        client, server = client_of(httpx.Response(200, json={"data": {}}))
+        client, server = client_of(httpx.Response(200, json={"data": {}}), definition=HIDDEN_CLASS)
 
         client.query.raw("{ Get { A { x } } }")
 
@@ -267,7 +267,9 @@ class TestGqlSessions:
         ],
     )
     def test_variables_are_replaced_by_their_values(self, query, values, text):
-        client, server = client_of(httpx.Response(200, json={"data": {"Get": {"C": [{"p": 1}]}}}))
+        client, server = client_of(
+            httpx.Response(200, json={"data": {"Get": {"C": [{"p": 1}]}}}), definition=HIDDEN_CLASS
+        )
 
         with client.graphql.session() as session:
             result = session.execute(GraphQLRequest(gql(query), variable_values=values))

@@ -9,7 +9,7 @@ from gql import GraphQLRequest
 from graphql import parse, print_ast
 
 import weaviate
-from tests.support.stand_ins import client_by
+from tests.support.stand_ins import HIDDEN_CLASS, client_by
 from weaviate.exceptions import QueryTypeError, QueryValueError
 
 
@@ -20,7 +20,9 @@ class Level(Enum):
 def sent_for(query, values, operation_name=None, **config):
     """Return the only query that a session sends, as graphql-core prints it."""
     client, server = client_by(
-        lambda _: httpx.Response(200, json={"data": {}}), additional_config=weaviate.Config(**config)
+        lambda _: httpx.Response(200, json={"data": {}}),
+        additional_config=weaviate.Config(**config),
+        definition=HIDDEN_CLASS,
     )
     with client.graphql.session() as session:
         session.execute(GraphQLRequest(query, variable_values=values, operation_name=operation_name))

@@ -422,6 +422,7 @@ def test_only_the_part_of_a_query_that_failed_for_an_alias_is_asked_again():
         httpx.Response(200, json={"data": {"Get": {"Article": None, "Book": [{"a": 1}]}}, "errors": [error]}),
         httpx.Response(200, json={"alias": "Article", "class": "Article_v2"}),
         httpx.Response(200, json={"data": {"Get": {"Article": [{"a": 2}]}}}),
+        definition=httpx.Response(404),
     )
 
     result = client.query.raw("{Get {Article {a} Book {a}}}")

@@ -81,7 +81,7 @@ def test_one_failure_does_not_pause_messages_that_have_worked(proxy):
     proxy.before = first_times(1, "500", is_message)
 
     assert near(client).do() == near(client).do()
-    assert proxy.asked() == {"Search": 3, "graphql": 1}
+    assert proxy.asked() == {"Book": 1, "Search": 3, "graphql": 1}
 
 
 def test_messages_stay_on_if_graphql_failed_too(proxy):
@@ -125,7 +125,7 @@ def test_messages_go_by_grpc_web_if_connect_is_refused(proxy):
     client.batch.flush()
 
     assert numbers(near(client)) == [0, 1, 2, 3, 4]
-    assert proxy.asked() == {"BatchObjects": 2, "Search": 1}
+    assert proxy.asked() == {"BatchObjects": 2, "Book": 1, "Search": 1}
     assert "multi-tenancy" in near(client).with_tenant("ann").do()["errors"][0]["message"]
 
 
@@ -197,7 +197,7 @@ def test_an_aggregate_is_sent_again(proxy):
 
     client.query.aggregate("Book").with_meta_count().do()
 
-    assert proxy.asked() == {"Aggregate": 2}
+    assert proxy.asked() == {"Aggregate": 2, "Book": 1}
 
 
 @pytest.mark.parametrize(("failures", "reported"), [(1, 0), (99, 1)])

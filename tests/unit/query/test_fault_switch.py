@@ -12,8 +12,10 @@ from weaviate._core import server_faults
 from weaviate._query import class_stage
 from weaviate._query.stages import FOR_EACH_CLASS, STAGES
 from weaviate._query.workaround import ForWholeQuery
+from weaviate._query.workarounds.by_name import ExpiryByName
 
 WORKAROUNDS = [*FOR_EACH_CLASS.workarounds, *(stage.workaround for stage in STAGES if isinstance(stage, ForWholeQuery))]
+WORKAROUNDS += [ExpiryByName]  # only the queries of users pass it
 FAULTS = {name: value for name, value in vars(server_faults).items() if isinstance(value, server_faults.Fault)}
 
 ONLY_IN_OWN_REQUESTS = {

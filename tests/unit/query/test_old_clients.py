@@ -117,11 +117,11 @@ def nothing(client, *selected):
     return client.query.get("Book", list(selected)).with_bm25("nothing").do()
 
 
-def test_one_class_is_fetched_for_a_misspelled_property(proxy):
+def test_only_one_class_is_fetched_for_a_misspelled_property(proxy):
     message = nothing(proxy.client(), "titel")["errors"][0]["message"]
 
     assert "Did you mean 'title'" in message
-    assert proxy.asked() == {"Search": 1, "Book": 1, "meta": 1}
+    assert proxy.asked() == {"Search": 1, "Book": 2, "meta": 1}  # before the query, and for its error
 
 
 def test_a_definition_is_remembered_until_it_expires_or_the_client_changes_the_schema(proxy):
@@ -132,7 +132,7 @@ def test_a_definition_is_remembered_until_it_expires_or_the_client_changes_the_s
         nothing(client, "title")
         fetched.append(proxy.asked()["Book"])
 
-    assert fetched == [1, 0, 1, 0, 1]
+    assert fetched == [2, 0, 2, 0, 2]  # before the query, and to check the names of its empty result
 
 
 def test_another_key_does_not_see_what_was_remembered(proxy):
@@ -144,7 +144,7 @@ def test_another_key_does_not_see_what_was_remembered(proxy):
     other = client.with_options(headers={"authorization": "Bearer other"})
 
     assert "errors" not in nothing(other, "title")
-    assert proxy.asked()["Book"] == 1
+    assert proxy.asked()["Book"] == 2
     assert "title" not in nothing(other, "titel")["errors"][0]["message"]
 
 

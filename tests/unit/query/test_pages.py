@@ -60,6 +60,7 @@ def numbers(query):
 def test_a_page_out_of_uuid_order_is_the_only_request(server, selection, api):
     page = even_page(server.client(query_api=api), selection)
     plain = even_page(server.client(query_api=api, repairs=False), selection).do()
+    page.do()  # the first query by name reads the class
     server.requests.clear()
 
     assert page.do() == plain
@@ -70,15 +71,15 @@ def test_a_page_out_of_uuid_order_is_the_only_request(server, selection, api):
 def test_a_page_in_uuid_order_is_checked_by_the_class_once_a_minute(server, client, offset, expected):
     page = even_page(client, offset=offset)
 
-    assert [sent_for(server, page.do)[1:] for _ in range(2)] == [[CLASS], []]
+    assert [sent_for(server, page.do)[:-1] for _ in range(2)] == [[CLASS], []]
     assert numbers(page) == expected
 
 
-@pytest.mark.parametrize("selection", ["n _additional { distance }", "n ... on Offer { _additional { distance } }"])
+@pytest.mark.parametrize("selection", ["_additional { distance }", "... on Offer { _additional { distance } }"])
 def test_no_uuid_is_added_beside_additional_values_that_can_be_null(server, client, selection):
     text = even_page(client, selection).build()
 
-    assert sent_for(server, lambda: client.query.raw(text)) == [CLASS, text]
+    assert sent_for(server, lambda: client.query.raw(text))[:2] == [CLASS, text]
 
 
 def test_a_page_that_calls_a_model_is_sent_once_after_the_class_is_read(server, client):
@@ -177,8 +178,8 @@ def test_a_slow_sort_without_a_filter_is_advised_to_use_a_range(server, client, 
 
 
 def test_an_ascending_sort_of_a_range_is_sent_as_it_is(server, client):
-    query = client.query.get("Offer", "n").with_where(FROM_TEN).with_sort({"path": ["n"]}).with_limit(3)
-    query.do()
+    query = client.query.get("Offer", "n _additional { id }").with_where(FROM_TEN).with_sort({"path": ["n"]})
+    query.with_limit(3).do()
 
     assert sent_for(server, query.do) == [query.build()]
 

@@ -291,7 +291,7 @@ class Frozen(Server):
 
     def send(self, request, deadline):
         response = super().send(request, deadline)
-        if self.asked[-1] not in self.silent:
+        if request.method == "GET" or self.asked[-1] not in self.silent:
             return response
         deadline.clock.sleep(min(deadline.read, deadline.remaining()))
         raise request_error(request, "the server", deadline, TimeoutError(), timeout=True, sent=True)

@@ -5,7 +5,7 @@ import pytest
 
 import weaviate
 from tests.support.definitions import uid
-from tests.support.stand_ins import client_of
+from tests.support.stand_ins import HIDDEN_CLASS, client_of
 from weaviate.exceptions import QueryTypeError, QueryValueError
 
 SEARCH = {"query": "printer", "vector": [1.0, 0.0]}
@@ -102,7 +102,7 @@ def test_schema_validation_accepts_a_depth_and_still_checks_the_search():
     assert answer["data"]["Aggregate"]["Ticket"] == [{"meta": {"count": 1}}]
     assert client.query.get("Ticket", ["subject"]).with_bm25("printer", depth=10).do()["data"]["Get"]["Ticket"]
     with pytest.raises(QueryValueError, match="has no property subjekt"):
-        count.with_hybrid(**SEARCH, properties=["subjekt"], depth=10).do()
+        count.copy().with_hybrid(**SEARCH, properties=["subjekt"], depth=10).do()
 
 
 @pytest.mark.parametrize(
@@ -117,7 +117,7 @@ def test_schema_validation_accepts_a_depth_and_still_checks_the_search():
     ],
 )
 def test_clauses_that_do_not_fit_a_depth_raise_before_anything_is_sent(name, add):
-    client, server = client_of()
+    client, server = client_of(definition=HIDDEN_CLASS)
 
     with pytest.raises(QueryValueError, match=f"depth can't be combined with {name}: "):
         add(tickets(client, depth=500)).do()

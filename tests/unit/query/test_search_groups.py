@@ -29,7 +29,7 @@ def counts(query):
 
 
 def test_the_client_groups_a_search_by_a_number():
-    results = ({"page": page, "_additional": {"id": uid(n)}} for n, page in enumerate([4, None, 7, 4, 9, 4]))
+    results = ({"page": page, "_additional": {"id": uid(n)}} for n, page in enumerate([4, 7, 4, 9, 4]))
     client, _ = client_of(reply(*results), definition=CHUNK)
 
     assert counts(grouped(client, "page")) == [2, 1]
@@ -72,15 +72,16 @@ def test_a_key_that_may_not_follow_the_reference_gets_the_plain_answer_and_a_war
         assert counts(grouped(client, "document")) == []
 
 
-@pytest.mark.parametrize(("value", "expected"), [(2**40, []), ([2**40, 1], [1])])
-def test_integers_that_graphql_returns_as_null_warn(value, expected):
+def test_the_client_groups_by_a_large_integer_and_warns_about_one_in_a_list():
     with weaviate.Client(":memory:", additional_config=weaviate.Config(query_api="graphql")) as client:
-        time = prop("time", "int[]" if expected else "int")
-        client.schema.create_class({"class": "Chunk", "properties": [prop("text", "text"), time]})
-        client.data_object.create({"text": "tides", "time": value}, "Chunk")
+        properties = [prop("text", "text"), prop("time", "int"), prop("times", "int[]")]
+        client.schema.create_class({"class": "Chunk", "properties": properties})
+        for time in 2**40, None:
+            client.data_object.create({"text": "tides", "time": time, "times": time and [time, 1]}, "Chunk")
 
+        assert counts(grouped(client, "time")) == [1]
         with pytest.warns(UserWarning, match="integers beyond 32 bits"):
-            assert counts(grouped(client, "time")) == expected
+            assert counts(grouped(client, "times")) == [1]
 
 
 def test_local_mode_warns_if_it_gets_the_search_without_the_workaround(client):

@@ -60,6 +60,9 @@ def test_a_filter_in_a_hybrid_aggregate():
     assert len(warned) == 3
 
 
+EVENT = httpx.Response(200, json={"class": "Event"})
+
+
 @pytest.mark.parametrize(
     "change",
     [
@@ -71,7 +74,7 @@ def test_a_filter_in_a_hybrid_aggregate():
 )
 def test_a_query_that_no_fault_touches_is_sent_as_it_is(change):
     rows = [{"n": 1, "_additional": {"vector": [1]}}]
-    client, server = client_of(httpx.Response(200, json={"data": {"Get": {"Event": rows}}}))
+    client, server = client_of(httpx.Response(200, json={"data": {"Get": {"Event": rows}}}), definition=EVENT)
     query = change(client.query.get("Event", ["n"]))
 
     query.do()
@@ -83,9 +86,9 @@ def test_a_query_that_no_fault_touches_is_sent_as_it_is(change):
 def test_a_short_descending_page_gets_the_objects_without_a_value_of_all_shards():
     first = [{"n": 2, "k": "a"}, {"n": None, "k": "c"}]
     whole = [{"n": 2, "k": "a"}, {"n": None, "k": "b"}, {"n": None, "k": "c"}]
-    definition, count = {"class": "Event"}, {"data": {"Aggregate": {"Event": [{"meta": {"count": 3}}]}}}
-    answers = [{"data": {"Get": {"Event": first}}}, definition, count, {"data": {"Get": {"Event": whole}}}]
-    client, server = client_of(*(httpx.Response(200, json=each) for each in answers))
+    count = {"data": {"Aggregate": {"Event": [{"meta": {"count": 3}}]}}}
+    answers = [{"data": {"Get": {"Event": first}}}, count, {"data": {"Get": {"Event": whole}}}]
+    client, server = client_of(*(httpx.Response(200, json=each) for each in answers), definition=EVENT)
 
     answer = client.query.get("Event", ["n", "k"]).with_sort({"path": ["n"], "order": "desc"}).with_limit(5).do()
 
@@ -95,7 +98,7 @@ def test_a_short_descending_page_gets_the_objects_without_a_value_of_all_shards(
 
 def test_a_short_page_that_is_sorted_by_a_text_is_complete():
     rows = [{"k": "a"}, {"k": None}]
-    client, server = client_of(httpx.Response(200, json={"data": {"Get": {"Event": rows}}}))
+    client, server = client_of(httpx.Response(200, json={"data": {"Get": {"Event": rows}}}), definition=EVENT)
 
     answer = client.query.get("Event", ["k"]).with_sort({"path": ["k"], "order": "desc"}).with_limit(5).do()
 

@@ -12,32 +12,29 @@ from weaviate._query.conditions import (
     by_uuids,
     combined,
     condition,
-    conditions,
     listed,
     lone_range,
     narrowed,
     no_object,
     operators_in,
-    property_of,
     read_whole,
     sort_key,
 )
 from weaviate._query.look_ups import FEW, UUID, NoAnswerError, uuids_of
-from weaviate._query.staged_query import StagedQuery, answer_to
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate._server.catalog import Catalog
 from weaviate._server.hidden_expiry import Expiry, current_expiry
 from weaviate.exceptions import WeaviateConnectionError, WeaviateGraphQLError
 from weaviate.search.thresholds import DEFAULT_LIMIT, MOST_RESULTS, THRESHOLD_LIMITS, asks_for_all, has_threshold
-from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
     from collections.abc import Generator
 
     from weaviate._query.class_request import ClassRequest, Rows
-    from weaviate._query.staged_query import StageFlow
+    from weaviate._query.staged_query import StagedQuery, StageFlow
     from weaviate._query.workaround import WorkaroundFlow
     from weaviate.connect.flow import FlowStep
+    from weaviate.types import JsonObject
 
 _OF_LISTS = frozenset({"after", "consistencyLevel", "limit", "offset", "tenant"})
 _OF_FIRST_PAGES = (_OF_LISTS - {"offset"}) | {"bm25", "nearObject", "nearVector", "sort", "where"}
@@ -50,14 +47,18 @@ _MANY_EXPIRED = FEW
 _COST = "cost of expiry"
 
 
+class ExpiredStartError(WeaviateGraphQLError):
+    """A search starts from an object that has expired."""
+
+
 class LivingObjects(Workaround):
     """Restrict a query to the objects that have not expired.
 
     Symptom: the server hides expired objects only after it has chosen the page, only if it has loaded their date, and
     never from aggregates or from the hits of groups.
     Remedy: ask for a first page with its date and some spare objects. If it may lack living objects, and for other
-    queries, add the filter `Not (date <= now - duration)`, which keeps the objects without a date. A query by name gets
-    the remedy only where the client reads the class definition anyway, or ranks to a depth.
+    queries, add the filter `Not (date <= now - duration)`, which keeps the objects without a date. `ExpiryByName` says
+    which queries by name get the remedy. The others get it only where the client completes the results, or ranks them.
     Cost: a cached lookup of the class definition, and a count for a short page. For the filter, the server reads the
     index entries of all expired objects.
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L616
@@ -102,7 +103,7 @@ class LivingObjects(Workaround):
         is_shown = yield from self.server.rows(_hiding_selection(expiry), where=where, limit=1)
         if not is_shown and (yield from self.server.count(where)):
             message = f"nearObject: vector not found, because the object {uuid} of {request.class_name} has expired"
-            raise WeaviateGraphQLError([{"message": message}])
+            raise ExpiredStartError([{"message": message}])
 
     def _get(self, request: ClassRequest, expiry: Expiry) -> WorkaroundFlow:
         """Answer a `Get`, if possible without the filter. A list never gets it, because it would change the order."""
@@ -124,7 +125,7 @@ class LivingObjects(Workaround):
         self, request: ClassRequest, expiry: Expiry
     ) -> Generator[FlowStep | StagedQuery | ClassRequest, Any, Rows | None]:
         """Return a first page from which the server has dropped the expired objects, or None if it may lack others."""
-        # Later workarounds must expect short pages, as in a query by name.
+        # Later workarounds must expect short pages.
         plain = replace(_in_order_of_later_pages(request), declared=None)
         size = request.limit or DEFAULT_LIMIT
         first = _with_spares(plain, expiry, 1.5, 2)
@@ -238,31 +239,6 @@ class LivingObjects(Workaround):
             return rows
         _, most = yield from self.server.first_rows(UUID, within)
         return (yield from rows_of(request.changed(limit=most - request.offset)))
-
-
-class ExpiryByName(Workaround[StagedQuery, JsonObject]):
-    """Give `LivingObjects` the time to live of the classes that a user's query names by a string.
-
-    A query that filters by the date of the time to live says itself which objects it wants. Jobs skip this stage,
-    because their counts must match what is stored.
-    Cost: a lookup of the class definition, once a minute.
-    """
-
-    name = "expired objects of a class name"
-    faults = (server_faults.EXPIRED_OBJECTS,)
-
-    def applies(self, query: StagedQuery) -> bool:
-        return not query.is_typed
-
-    def run(self, query: StagedQuery) -> StageFlow[JsonObject]:
-        expiring: dict[str, JsonObject] = {}
-        for _, request in query.classes():
-            if request.kind in LivingObjects.kinds:
-                expiry = yield from current_expiry(self.server.connection, request.class_name, {})
-                if expiry and expiry.start not in map(property_of, conditions(request.where)):
-                    expiring[request.name] = expiry.definition
-        query.expiring = expiring or None
-        return (yield from answer_to(query))
 
 
 def _reads_class_anyway(request: ClassRequest) -> bool:

@@ -103,7 +103,7 @@ class ObjectSearch:
         now = self.server.store.now()
         kept = [each for each in results if not has_expired(grouping.first_row(each).stored, settings, now)]
         name = settings["deleteOn"]
-        # This is for other clients. Ours warns in advance, and its own lookups select the date or no property.
+        # This is for other clients. Ours adds the date, and its own lookups select the date or no property.
         is_search = self.near is not None or any(map(self.arguments.get, ("where", "hybrid")))
         left_out = self.collection.properties.keys() - returned.in_row - returned.in_hits
         is_partial = name in left_out and len(left_out) < len(self.collection.properties)
