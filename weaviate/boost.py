@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 __all__ = ["filter", "numeric_decay", "property_value", "time_decay"]
 
 
-def filter(filter: Condition[Any, Any] | AnyDict, *, weight: float | None = None) -> JsonObject:
+def filter(filter: Condition[Any] | AnyDict, *, weight: float | None = None) -> JsonObject:
     """Favor the objects that match a filter: `boost.filter(Article.topic == "food")`.
 
     The filter compares whole values. It can't match words, items of lists, lengths, uuids or references.

@@ -17,7 +17,7 @@ __all__ = ["filter", "numeric_decay", "property_value", "time_decay"]
 
 _String = TypeVar("_String")
 
-def filter(filter: Condition[Any, Any] | AnyDict, *, weight: float | None = None) -> JsonObject: ...
+def filter(filter: Condition[Any] | AnyDict, *, weight: float | None = None) -> JsonObject: ...
 @overload
 def time_decay(
     property: DateExpression[Any] | str,

@@ -36,7 +36,6 @@ from weaviate.classes._typing.rest import AsyncRest as AsyncRest
 from weaviate.classes._typing.rest import Rest as Rest
 from weaviate.classes.expressions import Condition as Condition
 from weaviate.classes.expressions import Selectable as Selectable
-from weaviate.classes.expressions import UseHasWordsOrFieldTokenization as UseHasWordsOrFieldTokenization
 from weaviate.classes.queries import Selection as Selection
 from weaviate.classes.record import A as A
 from weaviate.classes.record import Model as Model

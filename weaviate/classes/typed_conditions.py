@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import reduce
-from typing import TYPE_CHECKING, Any, Generic, NoReturn, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, NoReturn
 
 from weaviate.classes.property_paths import R
 from weaviate.types import is_mapping
@@ -14,68 +14,35 @@ if TYPE_CHECKING:
     from weaviate.types import AnyDict
 
 
-class UseHasWordsOrFieldTokenization:
-    """In a `--strict` module, marks a filter with `==` or `!=` on a text that the server compares by words.
-
-    Write `has_words(...)` if you mean that. To compare whole values, give the property `"tokenization": "field"`,
-    or pass `exact=True` to `delete_objects`, `update_objects`, `iterate` or `export`.
-    """
-
-
-class Plain(UseHasWordsOrFieldTokenization):
-    """Marks a filter that has no word-based `==` or `!=` on a text.
-
-    It subclasses the marker for word-based filters, so that a combination of both kinds counts as word-based.
-    """
-
-
-if TYPE_CHECKING:
-    import typing_extensions
-
-    Kind = typing_extensions.TypeVar("Kind", bound=UseHasWordsOrFieldTokenization, default=Plain)
-    Kind_co = typing_extensions.TypeVar("Kind_co", bound=UseHasWordsOrFieldTokenization, covariant=True, default=Plain)
-else:
-    Kind = TypeVar("Kind")
-    Kind_co = TypeVar("Kind_co", covariant=True)
-
-
-class Condition(Generic[R, Kind_co]):
+class Condition(Generic[R]):
     """A filter, such as `Article.word_count > 1000`. In annotations, write `Condition[Article]`.
 
-    `&` and `|` join filters and `~` negates one. They bind tighter than comparisons: `(a > 1) & (b == 2)`. A parameter
-    of type `Condition[Article, UseHasWordsOrFieldTokenization]` also accepts filters with `==` on a text that the
-    server compares by words. One side of `&` and `|` can be a filter dict.
+    `&` and `|` join filters and `~` negates one. They bind tighter than comparisons: `(a > 1) & (b == 2)`. One side
+    of `&` and `|` can be a filter dict.
     """
 
     __slots__ = ("content",)
 
-    if not TYPE_CHECKING:
-
-        def __class_getitem__(cls, parameters: Any) -> Any:
-            """Allow `Condition[Article]`. Python has defaults for type parameters only from 3.13 on."""
-            given = parameters if isinstance(parameters, tuple) else (parameters,)
-            return super().__class_getitem__((*given, Plain) if len(given) == 1 else given)
-
     def __init__(self, content: dict[str, Any]) -> None:
         self.content = content
 
-    def __and__(self, other: Condition[R, Kind] | AnyDict) -> Condition[R, Kind_co | Kind]:
+    def __and__(self, other: Condition[R] | AnyDict) -> Condition[R]:
         return self._join("And", other)
 
-    def __or__(self, other: Condition[R, Kind] | AnyDict) -> Condition[R, Kind_co | Kind]:
+    def __or__(self, other: Condition[R] | AnyDict) -> Condition[R]:
         return self._join("Or", other)
 
-    def __rand__(self, other: AnyDict) -> Condition[R, Kind_co]:
+    def __rand__(self, other: AnyDict) -> Condition[R]:
         if not is_mapping(other):
             return NotImplemented
         return _from_dict(other) & self
 
-    def __ror__(self, other: AnyDict) -> Condition[R, Kind_co]:
+    def __ror__(self, other: AnyDict) -> Condition[R]:
         if not is_mapping(other):
             return NotImplemented
         return _from_dict(other) | self
 
-    def __invert__(self) -> Condition[R, Kind_co]:
+    def __invert__(self) -> Condition[R]:
         """Negate the filter. Servers before 1.33 reject negated filters."""
         return Condition({"operator": "Not", "operands": [self.content]})
 
@@ -85,7 +52,7 @@ class Condition(Generic[R, Kind_co]):
     def __repr__(self) -> str:
         return f"<Condition {self.content}>"
 
-    def _join(self, operator: str, other: Condition[R, Kind] | AnyDict) -> Condition[R, Kind_co | Kind]:
+    def _join(self, operator: str, other: Condition[R] | AnyDict) -> Condition[R]:
         if not isinstance(other, Condition):
             if not is_mapping(other):
                 return NotImplemented  # type: ignore[no-any-return]
@@ -104,17 +71,17 @@ def _operands(where: dict[str, Any], operator: str) -> list[Any]:
     return [where]
 
 
-def _from_dict(where: AnyDict) -> Condition[Any, Any]:
+def _from_dict(where: AnyDict) -> Condition[Any]:
     """Wrap a filter dict, because `|` would merge two dicts into one filter."""
     return Condition(dict(where))
 
 
-def _conditions(filters: Iterable[Any]) -> list[Condition[Any, Any]]:
+def _conditions(filters: Iterable[Any]) -> list[Condition[Any]]:
     """Return the filters that are not None, with each dict as a `Condition`."""
     return [_from_dict(each) if is_mapping(each) else each for each in filters if each is not None]
 
 
-def all_of(conditions: Iterable[Condition[R, Kind] | AnyDict | None]) -> Condition[R, Kind] | None:
+def all_of(conditions: Iterable[Condition[R] | AnyDict | None]) -> Condition[R] | None:
     """Combine typed filters and dicts with And, skipping None. If none is left, return None, which queries ignore.
 
     With a dict, a checker may need the list's type: `filters: list[Condition[Article] | dict[str, Any]] = [...]`.
@@ -123,7 +90,7 @@ def all_of(conditions: Iterable[Condition[R, Kind] | AnyDict | None]) -> Conditi
     return reduce(lambda first, second: first & second, given) if given else None
 
 
-def any_of(conditions: Iterable[Condition[R, Kind] | AnyDict | None]) -> Condition[R, Kind]:
+def any_of(conditions: Iterable[Condition[R] | AnyDict | None]) -> Condition[R]:
     """Combine typed filters and dicts with Or, skipping None. Raises `ValueError` if none is left: nothing matches.
 
     With a dict, a checker may need the list's type, as in `all_of`.

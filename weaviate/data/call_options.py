@@ -6,7 +6,7 @@ because ty accepts any keyword for an open one. A closed type can't be extended,
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Literal, Required
+from typing import TYPE_CHECKING, Any, Literal
 
 from weaviate.types import Generic
 
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
     from typing_extensions import TypedDict, TypeVar
 
-    from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
+    from weaviate.classes.expressions import Condition, Selectable
     from weaviate.data.replication import ConsistencyLevel
     from weaviate.gql.argument_checker import LevelName, Where
     from weaviate.types import UUID, AnyDict, VectorInput
@@ -76,17 +76,6 @@ class _Filter(TypedDict, Generic[_Class], total=False):
     exact: bool
 
 
-class _ExactFilter(TypedDict, Generic[_Class], total=False):
-    """The filter arguments with `exact=True`.
-
-    With `exact=True`, `==` compares texts as whole values. So this type accepts `==` on any text property, even in a
-    module that was generated with `--strict`.
-    """
-
-    where: Where | AnyDict | Condition[_Class, UseHasWordsOrFieldTokenization] | None
-    exact: Required[Literal[True]]
-
-
 class _Properties(TypedDict, Generic[_Class], total=False):
     properties: Sequence[str | Selectable[_Class]] | None
 
@@ -102,16 +91,8 @@ class FilteredPages(_Pages, _Filter[_Class], _Tenant, closed=True):
     """The arguments of `iterate` beside `properties`."""
 
 
-class ExactPages(_Pages, _ExactFilter[_Class], _Tenant, closed=True):
-    """The arguments of `iterate` with `exact=True`, beside `properties`."""
-
-
 class PageOptions(_Pages, _Filter[_Class], _Properties[_Class], _Tenant, closed=True):
     """The arguments of `iterate`."""
-
-
-class ExactPageOptions(_Pages, _ExactFilter[_Class], _Properties[_Class], _Tenant, closed=True):
-    """The arguments of `iterate` with `exact=True`."""
 
 
 class _Batches(TypedDict, total=False):
@@ -127,16 +108,8 @@ class FilteredBatches(_Batches, _Filter[_Class], _Tenant, closed=True):
     """The arguments of `export` beside `properties`."""
 
 
-class ExactBatches(_Batches, _ExactFilter[_Class], _Tenant, closed=True):
-    """The arguments of `export` with `exact=True`, beside `properties`."""
-
-
 class ExportOptions(_Batches, _Filter[_Class], _Properties[_Class], _Tenant, closed=True):
     """The arguments of `export`."""
-
-
-class ExactExportOptions(_Batches, _ExactFilter[_Class], _Properties[_Class], _Tenant, closed=True):
-    """The arguments of `export` with `exact=True`."""
 
 
 # The same with a required tenant
@@ -154,29 +127,13 @@ class TenantFilteredPages(_Pages, _Filter[_Class], _GivenTenant, closed=True):
     """`FilteredPages` for a multi-tenant class."""
 
 
-class TenantExactPages(_Pages, _ExactFilter[_Class], _GivenTenant, closed=True):
-    """`ExactPages` for a multi-tenant class."""
-
-
 class TenantPageOptions(_Pages, _Filter[_Class], _Properties[_Class], _GivenTenant, closed=True):
     """`PageOptions` for a multi-tenant class."""
-
-
-class TenantExactPageOptions(_Pages, _ExactFilter[_Class], _Properties[_Class], _GivenTenant, closed=True):
-    """`ExactPageOptions` for a multi-tenant class."""
 
 
 class TenantFilteredBatches(_Batches, _Filter[_Class], _GivenTenant, closed=True):
     """`FilteredBatches` for a multi-tenant class."""
 
 
-class TenantExactBatches(_Batches, _ExactFilter[_Class], _GivenTenant, closed=True):
-    """`ExactBatches` for a multi-tenant class."""
-
-
 class TenantExportOptions(_Batches, _Filter[_Class], _Properties[_Class], _GivenTenant, closed=True):
     """`ExportOptions` for a multi-tenant class."""
-
-
-class TenantExactExportOptions(_Batches, _ExactFilter[_Class], _Properties[_Class], _GivenTenant, closed=True):
-    """`ExactExportOptions` for a multi-tenant class."""

@@ -21,9 +21,6 @@ _TENANCIES = ("WithoutTenants", "queries.Ready"), ("WithTenants", "_State")
 
 _KNOWN_CLASS = "_KnownName | type[Model]"
 _FILE = "str | PathLike[str]"
-_BY_WORDS = "UseHasWordsOrFieldTokenization"
-"""The kind of a filter that compares a text by `==` in a `--strict` module."""
-
 _SELECTION = "selections.Owner, selections.Tag, selections.Result"
 _ENUMS = {
     "backend": "dicts.Backend",
@@ -70,8 +67,7 @@ class Methods:
         if self._checker is Checker.OTHERS and needs_tenant(definitions):
             written = _from_real_overloads(key, definitions)
         elif key in writers:
-            method = definitions[-1].replaced(f"A, {_BY_WORDS}", "A").replaced(f"Any, {_BY_WORDS}", "Any")
-            written = list(writers[key](method))
+            written = list(writers[key](definitions[-1]))
         elif self._checker is Checker.OTHERS:  # these check no name
             written = []
         elif key in _DEFINITIONS:
@@ -120,7 +116,7 @@ class Methods:
         yield self._built(method, "data_object")
 
     def _change_all(self, method: Signature) -> Iterator[Signature]:
-        yield from map(self._with_enums, _with_exact(_for_typed_class(method)))
+        yield self._with_enums(_for_typed_class(method))
         by_name = method.replaced("A", "Model" if method.type_of("changes") else "Any").typed(class_name="str")
         yield self._with_enums(
             by_name.replaced("Condition[Model]", "Condition[Any]").replaced("Selectable[Model]", "Selectable[Any]")
@@ -169,7 +165,7 @@ class Methods:
         selects = self._class(f"selections.SelectsStored[A, _Vector, {_SELECTION}]")
         selecting = typed.typed(typed.returns.replace("[A]", "[selections.Result]"), class_name=selects)
         selecting = selecting.required_keyword("properties", "selections.ItemList[selections.Owner, selections.Tag]")
-        forms = [*_with_exact(selecting), *_with_exact(typed)]
+        forms = [selecting, typed]
         yield from self._typed_or_by_name(forms, [method.typed(typed.returns, class_name="type[A]")], method)
 
     def _typed_or_by_name(
@@ -253,13 +249,6 @@ def _left_to_table(method: Signature) -> Signature:
     """Return the overload for a class name, whose result comes from the table."""
     optional = " | None" * method.type_of("class_name").endswith("None")
     return replace(method.typed("NoResult", class_name=f"str{optional}"), is_async=False)
-
-
-def _with_exact(method: Signature) -> Iterator[Signature]:
-    """Yield a method for a typed class, and its form for `exact=True`, which takes `==` on every text."""
-    yield method
-    where = method.type_of("where").replace("Condition[A]", f"Condition[A, {_BY_WORDS}]")
-    yield method.typed(where=where).required_keyword("exact", "Literal[True]")
 
 
 def _for_typed_class(method: Signature) -> Signature:

@@ -27,11 +27,6 @@ NOT_OFFERED = {
     "WriteOptions": {"class_name"},  # a typed object knows its class
     "ReadOptions": {"after", "limit", "offset", "sort"},  # `get` with a uuid reads one object
 }
-# Only `exact=True` allows `==` on words.
-NARROWER = {
-    "Where | AnyDict | Condition[Any] | None": "Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None",
-    "Required[Literal[True]]": "bool",
-}
 
 
 def options_of(overload):
@@ -59,9 +54,7 @@ def test_an_overload_takes_the_arguments_of_its_method(method, overload):
 def test_an_option_has_the_type_of_its_argument(method, overload):
     _, options = options_of(overload)
 
-    types = {key: NARROWER.get(text, text) for key, text in options.items()}
-
-    assert types == {key: method.__annotations__[key] for key in options}
+    assert options == {key: method.__annotations__[key] for key in options}
 
 
 @pytest.mark.parametrize(("method", "overload"), WRITTEN_OUT)

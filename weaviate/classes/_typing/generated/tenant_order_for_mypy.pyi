@@ -6,14 +6,14 @@
 
 from collections.abc import Sequence
 from os import PathLike
-from typing import Any, Literal, Unpack, overload
+from typing import Any, Unpack, overload
 from weaviate import responses
 from weaviate.aio import batch, data
 from weaviate.batch import crud_batch
 from weaviate.batch.crud_batch import _UpdateOptions
 from weaviate.batch.results import ImportResult, UpdateResult
 from weaviate.classes._typing.tenancy import MultiTenant, NeedsNoTenant, Untenanted
-from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
+from weaviate.classes.expressions import Condition, Selectable
 from weaviate.classes.record import A, Model, Typed
 from weaviate.classes.relations import ReferenceExpression
 from weaviate.data import call_options, crud_data
@@ -109,13 +109,6 @@ class Batch(crud_batch.Batch[Usable_contra]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self: Batch[NeedsNoTenant], class_name: str | type[A], changes: AnyDict | A | Objects, *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, tenant: str | None,
-        **options: Unpack[_UpdateOptions],
-    ) -> UpdateResult: ...
-    @overload
-    def update_objects(
         self: Batch[NeedsNoTenant], class_name: str | type[A], changes: Objects, *,
         uuid: UuidSource | Selectable[A] = None, **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
@@ -128,26 +121,11 @@ class Batch(crud_batch.Batch[Usable_contra]):
     ) -> UpdateResult: ...
     @overload
     def update_objects(
-        self: Batch[NeedsNoTenant], class_name: str | type[Untenanted], changes: AnyDict | Untenanted | Objects, *,
-        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization] | None = None,
-        exact: Literal[True], all_objects: bool = False, uuid: UuidSource | Selectable[Untenanted] = None,
-        tenant: str | None = None, **options: Unpack[_UpdateOptions],
-    ) -> UpdateResult: ...
-    @overload
-    def update_objects(
         self: Batch[MultiTenant], class_name: str | type[A], changes: AnyDict | A | Objects, *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
         **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult: ...
-    @overload
-    def update_objects(
-        self: Batch[MultiTenant], class_name: str | type[A], changes: AnyDict | A | Objects, *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
-        upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     def delete_objects(
@@ -157,20 +135,8 @@ class Batch(crud_batch.Batch[Usable_contra]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: Batch[NeedsNoTenant], class_name: str | type[A],
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization], output: str = "minimal",
-        dry_run: bool = False, *, tenant: str | None, all: bool | None = None, exact: Literal[True],
-    ) -> responses.BatchDeleteResponse: ...
-    @overload
-    def delete_objects(
         self: Batch[NeedsNoTenant], class_name: str | type[A], where: Where | AnyDict | Condition[A],
         output: str, dry_run: bool, tenant: str | None, *, all: bool | None = None, exact: bool | None = None,
-    ) -> responses.BatchDeleteResponse: ...
-    @overload
-    def delete_objects(
-        self: Batch[NeedsNoTenant], class_name: str | type[A],
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization], output: str, dry_run: bool,
-        tenant: str | None, *, all: bool | None = None, exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
@@ -180,22 +146,9 @@ class Batch(crud_batch.Batch[Usable_contra]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     def delete_objects(
-        self: Batch[NeedsNoTenant], class_name: str | type[Untenanted],
-        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization],
-        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool | None = None,
-        exact: Literal[True],
-    ) -> responses.BatchDeleteResponse: ...
-    @overload
-    def delete_objects(
         self: Batch[MultiTenant], class_name: str | type[A], where: Where | AnyDict | Condition[A],
         output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool | None = None,
         exact: bool | None = None,
-    ) -> responses.BatchDeleteResponse: ...
-    @overload
-    def delete_objects(
-        self: Batch[MultiTenant], class_name: str | type[A],
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization], output: str = "minimal",
-        dry_run: bool = False, tenant: str | None = None, *, all: bool | None = None, exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
 
 class Reference(crud_references.Reference[Usable_contra]):
@@ -485,13 +438,6 @@ class AsyncBatch(batch.AsyncBatch[Usable_contra]):
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
-        self: AsyncBatch[NeedsNoTenant], class_name: str | type[A], changes: AnyDict | A | AsyncObjects, *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, tenant: str | None,
-        **options: Unpack[_UpdateOptions],
-    ) -> UpdateResult: ...
-    @overload
-    async def update_objects(
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[A], changes: AsyncObjects, *,
         uuid: UuidSource | Selectable[A] = None, **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
@@ -504,27 +450,11 @@ class AsyncBatch(batch.AsyncBatch[Usable_contra]):
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
-        self: AsyncBatch[NeedsNoTenant], class_name: str | type[Untenanted],
-        changes: AnyDict | Untenanted | AsyncObjects, *,
-        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization] | None = None,
-        exact: Literal[True], all_objects: bool = False, uuid: UuidSource | Selectable[Untenanted] = None,
-        tenant: str | None = None, **options: Unpack[_UpdateOptions],
-    ) -> UpdateResult: ...
-    @overload
-    async def update_objects(
         self: AsyncBatch[MultiTenant], class_name: str | type[A], changes: AnyDict | A | AsyncObjects, *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
         **options: Unpack[ClosedFileOptions],
-    ) -> UpdateResult: ...
-    @overload
-    async def update_objects(
-        self: AsyncBatch[MultiTenant], class_name: str | type[A], changes: AnyDict | A | AsyncObjects, *,
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None, exact: Literal[True],
-        all_objects: bool = False, uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None,
-        upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     async def delete_objects(
@@ -534,20 +464,8 @@ class AsyncBatch(batch.AsyncBatch[Usable_contra]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncBatch[NeedsNoTenant], class_name: str | type[A],
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization], output: str = "minimal",
-        dry_run: bool = False, *, tenant: str | None, all: bool | None = None, exact: Literal[True],
-    ) -> responses.BatchDeleteResponse: ...
-    @overload
-    async def delete_objects(
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[A], where: Where | AnyDict | Condition[A],
         output: str, dry_run: bool, tenant: str | None, *, all: bool | None = None, exact: bool | None = None,
-    ) -> responses.BatchDeleteResponse: ...
-    @overload
-    async def delete_objects(
-        self: AsyncBatch[NeedsNoTenant], class_name: str | type[A],
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization], output: str, dry_run: bool,
-        tenant: str | None, *, all: bool | None = None, exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
@@ -557,22 +475,9 @@ class AsyncBatch(batch.AsyncBatch[Usable_contra]):
     ) -> responses.BatchDeleteResponse: ...
     @overload
     async def delete_objects(
-        self: AsyncBatch[NeedsNoTenant], class_name: str | type[Untenanted],
-        where: Where | AnyDict | Condition[Untenanted, UseHasWordsOrFieldTokenization],
-        output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool | None = None,
-        exact: Literal[True],
-    ) -> responses.BatchDeleteResponse: ...
-    @overload
-    async def delete_objects(
         self: AsyncBatch[MultiTenant], class_name: str | type[A], where: Where | AnyDict | Condition[A],
         output: str = "minimal", dry_run: bool = False, tenant: str | None = None, *, all: bool | None = None,
         exact: bool | None = None,
-    ) -> responses.BatchDeleteResponse: ...
-    @overload
-    async def delete_objects(
-        self: AsyncBatch[MultiTenant], class_name: str | type[A],
-        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization], output: str = "minimal",
-        dry_run: bool = False, tenant: str | None = None, *, all: bool | None = None, exact: Literal[True],
     ) -> responses.BatchDeleteResponse: ...
 
 class AsyncReference(data.AsyncReference[Usable_contra]):
