@@ -456,7 +456,8 @@ class Delete(Write):
 
     def code(self, contents: Contents) -> str:
         repeats = self.repeats or len(contents.rows) >= contents.maximum_results
-        return f"result = client.batch.delete_objects(NAME, {self.where}, tenant=TENANT, all={repeats})['results']"
+        arguments = f"NAME, {self.where}, exact=False, tenant=TENANT, all={repeats}"
+        return f"result = client.batch.delete_objects({arguments})['results']"
 
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
         return self._matches_problem(result["matches"], result["successful"], result["failed"], before, after)
@@ -473,7 +474,7 @@ class DryRun(Write):
         return PlainDryRun(where=self.where)
 
     def code(self, contents: Contents) -> str:
-        arguments = f"NAME, {self.where}, output='verbose', dry_run=True, tenant=TENANT"
+        arguments = f"NAME, {self.where}, output='verbose', dry_run=True, exact=False, tenant=TENANT"
         return f"result = client.batch.delete_objects({arguments})['results']"
 
     def reached(self, result: Any, before: Contents, after: Contents) -> set[str]:
@@ -512,7 +513,8 @@ class Update(Write):
         return matches - contents.expired if would_renew else matches
 
     def code(self, contents: Contents) -> str:
-        return f"result = client.batch.update_objects(NAME, {self.changes}, where={self.where}, tenant=TENANT)"
+        arguments = f"NAME, {self.changes}, where={self.where}, exact=False, tenant=TENANT"
+        return f"result = client.batch.update_objects({arguments})"
 
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
         for key in touched(before, after):

@@ -57,7 +57,7 @@ class Exact(Call):
         return replace(_as(base, self), where=self.where and by_numbers(self.where, contents))
 
     def code(self, contents: Contents) -> str:
-        return super().code(contents).replace("tenant=TENANT", "exact=True, tenant=TENANT")
+        return super().code(contents).replace("exact=False, ", "").replace("tenant=TENANT", "exact=True, tenant=TENANT")
 
     def problem(self, result: Any, before: Contents, after: Contents) -> str | None:
         return self._inexact(before).problem(result, before, after)
@@ -106,7 +106,11 @@ def with_exact(call: Call, filters: Filters) -> Call:
     texts = [item for item in filters.properties if item["dataType"][0].startswith("text")]
     if type(call) not in _EXACT or not texts:
         return call
-    return replace(_as(_EXACT[type(call)], call), where=_draw_filter(filters, texts, depth=2))
+    where = _draw_filter(filters, texts, depth=2)
+    # With exact=True, a write is refused if a pattern fits only the words of a text.
+    while type(call) in (Delete, Update) and "'Like'" in repr(where):
+        where = _draw_filter(filters, texts, depth=2)
+    return replace(_as(_EXACT[type(call)], call), where=where)
 
 
 def _draw_filter(filters: Filters, texts: list[Row], depth: int) -> Row:

@@ -13,6 +13,8 @@ LOWERED = {
     "weaviate._query.workarounds.pages._FEWEST_BITS": 1,
     "weaviate._query.workarounds.sort_bounds._EXTRA_OBJECTS": 2,
     "weaviate._query.workarounds.sorts._SMALLEST_DEFAULT_LIMIT": 2,
+    # A write by words has more matches than its first lookup reads.
+    "weaviate._query.stored_texts._SAMPLE": 3,
     # Counts reach a limit.
     "weaviate._query.workarounds.negations.MOST_RESULTS": 20,
     "weaviate._core.server_faults.GEO_MATCHES": 10,

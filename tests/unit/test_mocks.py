@@ -15,7 +15,7 @@ A, B = uid(1), uid(2)
 CARD = f"/objects/Card/{A}"
 OBJECT = {"class": "Card", "id": A, "properties": {"title": "Ace"}}
 IS_NULL = {"path": ["title"], "operator": "IsNull", "valueBoolean": True}
-NOT_EQUAL = {"path": ["title"], "operator": "NotEqual", "valueText": "Ace of spades"}
+NOT_EQUAL = {"path": ["title"], "operator": "NotEqual", "valueText": "King of spades"}
 QUERY = "POST /graphql"
 V3_ANSWERS = {
     QUERY: {"data": {"Get": {"Card": [{"title": "Ace"}] * 2}, "Aggregate": {"Card": [{"meta": {"count": 2}}]}}},

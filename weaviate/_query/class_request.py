@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, Literal, TypeAlias
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias
 
 from graphql import FieldNode, OperationDefinitionNode, OperationType
 
@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 
     from graphql import DocumentNode, SelectionNode
 
+    from weaviate._query.exact_texts import TextCheck
     from weaviate.types import JsonObject
 
 Kind: TypeAlias = Literal["Aggregate", "Get", "Read", "Write"]
@@ -39,6 +40,13 @@ OWN_UUID = new_field("id", key="_uuid")
 """The field of `_additional` by which the client joins the rows of two requests."""
 
 
+class Checked(NamedTuple):
+    """The uuids of all matches of the filter `where`, whose texts a workaround has compared."""
+
+    where: JsonObject
+    uuids: Sequence[str]
+
+
 @dataclass(slots=True)
 class ClassRequest(SelectedField):
     """The query or filter for one class: a field below `Get` or `Aggregate`, with what workarounds know about it."""
@@ -52,10 +60,10 @@ class ClassRequest(SelectedField):
     """The uuids to which a "Write" is restricted, or None if it is not restricted to known objects."""
     is_provisional: bool = False
     """True if the rewritten filter may match objects that are written later and don't match the user's filter."""
-    is_exact: bool = False
-    """True for a write whose caller compares the whole texts of the matches."""
-    checks_texts: bool = False
-    """True if a "Write" should warn when it matches objects whose texts differ from the texts in its filter."""
+    text_check: TextCheck | None = None
+    """Given if a "Write" must be refused when words and whole texts select different objects."""
+    checked: Checked | None = None
+    """The matches of a "Write", if a workaround has listed them all. The write must reach no other object."""
     required: frozenset[str] = frozenset()
     """The properties that the query's typed class requires, so that every object has a value for them."""
     declared: JsonObject | None = None
@@ -138,6 +146,11 @@ class ClassRequest(SelectedField):
             return self
         kept = {name: value for name, value in (self.arguments | arguments).items() if value is not None}
         return replace(self, arguments=kept)
+
+    def with_checked(self, uuids: Sequence[str]) -> ClassRequest:
+        """Return a copy of a "Write" that reaches only those of these matches that every workaround has listed."""
+        kept = [uuid for uuid in uuids if self.checked is None or uuid in self.checked.uuids]
+        return replace(self, checked=Checked(self.where, kept))
 
     def merged(self) -> ClassRequest:
         """Return a copy whose fields are merged and sorted. Raises `QueryValueError` if different ones share a key."""

@@ -1,29 +1,30 @@
-"""Filters that compare texts as whole values (`exact=True`). The server itself compares only the words of a text.
+"""Filters that compare texts as whole values: those of typed classes, and dicts with `exact=True`.
 
-The server finds candidates with a wider filter, and the client compares their texts. The client evaluates only text
-conditions. If the result for a candidate also depends on other conditions, the client asks the server about that
-candidate.
+The server itself compares only the words of a text. So it finds candidates with a wider filter, and the client compares
+their texts. If the result for a candidate also depends on other conditions, the client asks the server about it.
 """
 
 from __future__ import annotations
 
 from dataclasses import dataclass
-from functools import partial
-from typing import TYPE_CHECKING, Any, TypeAlias
+from functools import cached_property, partial
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, TypeAlias
 
 from weaviate._core.definitions import data_type_of, has_any_index, properties_by_name, section
 from weaviate._core.objects import COMPARISONS, RANGES
 from weaviate._core.server_faults import has_change
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, Whole, WholeField, Words, like_pattern, stopwords_of
-from weaviate._query.conditions import by_uuids, combined, conditions, listed, with_enum_names
+from weaviate._query.conditions import by_uuids, combined, conditions, listed
 from weaviate.exceptions import QueryTypeError, QueryValueError
 from weaviate.gql.where import METADATA
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+    import re
+    from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 
     from weaviate._core.server_faults import Release
+    from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
 POSITIVE_OPERATORS = frozenset({"ContainsAll", "ContainsAny", "Equal"})
@@ -41,11 +42,7 @@ Simplified: TypeAlias = "JsonObject | bool"
 """A filter, or True if every object matches, or False if none does."""
 
 
-class NestedTextError(QueryValueError):
-    """The client can't compare a text in a nested object."""
-
-
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class TextCondition:
     """A filter condition on a text property.
 
@@ -57,15 +54,36 @@ class TextCondition:
     owner: JsonObject
     values: frozenset[str]
 
-    @property
+    @cached_property
     def path(self) -> list[str]:
         """The path of the condition, such as `["title"]` or `["writtenBy", "Author", "name"]`."""
         return listed(self.clause["path"])
 
-    @property
+    @cached_property
     def definition(self) -> JsonObject:
-        """The definition of the property."""
-        return properties_by_name(self.owner)[self.path[-1]]
+        """The definition of the property. It is assumed if `owner` lacks it, as when the key may not read the class."""
+        tokenization = "field" if isinstance(first_text(self.clause), WholeField) else "word"
+        return _property_at(self.path[-1], self.owner) or {"dataType": ["text"], "tokenization": tokenization}
+
+    @property
+    def operator(self) -> str:
+        """The operator of the condition, such as "Equal"."""
+        return str(self.clause["operator"])
+
+    @property
+    def is_split(self) -> bool:
+        """True if the server compares the words of the property."""
+        return self.definition.get("tokenization") != "field"
+
+    @property
+    def is_list(self) -> bool:
+        """True if the property is a list of texts."""
+        return data_type_of(self.definition).endswith("[]")
+
+    @property
+    def is_nested(self) -> bool:
+        """True for a text in a nested object, which the client can't compare."""
+        return "." in self.path[-1]
 
     @property
     def selection(self) -> list[str]:
@@ -78,7 +96,7 @@ class TextCondition:
 
     def matches(self, row: JsonObject) -> bool:
         """Return True if a row satisfies the condition when its texts are compared as whole values."""
-        match self.clause["operator"]:
+        match self.operator:
             case "ContainsAll":
                 return self.values.issubset(self.texts(row))
             case "ContainsNone":
@@ -89,8 +107,7 @@ class TextCondition:
                 return any(self.values.isdisjoint(listed(target.get(self.path[-1]))) for target in targets)
             # Only the refusal compares patterns. It ignores case, as the server does for words.
             case "Like":
-                pattern = like_pattern("".join(self.values).lower())
-                return any(pattern.fullmatch(text.lower().replace("\n", " ")) for text in self.texts(row))
+                return any(self._pattern.fullmatch(text.lower().replace("\n", " ")) for text in self.texts(row))
             # The words count in their order. So for texts of one word, the result is that of the server.
             case operator if operator in RANGES:
                 words_in = Analyzer.of(self.definition).tokens
@@ -99,16 +116,23 @@ class TextCondition:
             case _:
                 return not self.values.isdisjoint(self.texts(row))
 
+    @cached_property
+    def _pattern(self) -> re.Pattern[str]:
+        return like_pattern("".join(self.values).lower())
+
     def finds_all_matches(self, release: Release) -> bool:
         """Return True if the server's word comparison is guaranteed to find every object that matches exactly."""
         definition = self.definition
-        if self.clause["operator"] not in POSITIVE_OPERATORS or not has_any_index(definition):
+        if self.operator not in POSITIVE_OPERATORS or not has_any_index(definition):
             return False
         # The other tokenizers need a dictionary, which may be disabled on the server.
-        if definition.get("tokenization") not in TOKENIZERS:
-            return False
-        # The server rejects a filter text that consists only of stop words.
-        return all(self.words_of(text, release) for text in self.values)
+        return definition.get("tokenization") in TOKENIZERS and not self.wordless(release)
+
+    def wordless(self, release: Release) -> set[str]:
+        """Return the values that are known to have only stop words or punctuation. The server rejects or drops them."""
+        if self.definition.get("tokenization") not in TOKENIZERS:
+            return set()
+        return {text for text in self.values if not self.words_of(text, release)}
 
     def words_of(self, text: str, release: Release) -> list[str]:
         """Return the tokens that the server compares for a value of the filter."""
@@ -157,9 +181,13 @@ def _value(clause: JsonObject) -> Any:
     return clause.get("valueText", clause.get("valueString"))
 
 
+def _texts(clause: JsonObject) -> list[Any]:
+    return listed(_value(clause))
+
+
 def first_text(clause: JsonObject) -> Any:
     """Return the text of a condition, or the first of its texts. Its type says how a typed class compares it."""
-    return next(iter(listed(_value(clause))), None)
+    return next(iter(_texts(clause)), None)
 
 
 def whole_clauses(where: Any) -> list[JsonObject]:
@@ -167,59 +195,78 @@ def whole_clauses(where: Any) -> list[JsonObject]:
     return [clause for clause in conditions(where) if isinstance(first_text(clause), Whole)]
 
 
-def with_assumed(clause: JsonObject, owner: JsonObject) -> JsonObject:
-    """Return a class definition that has the property of a text condition, also if the key may not read the class."""
-    name: str = listed(clause["path"])[-1]
-    if _data_type(name, owner) or "." in name:
-        return owner
-    tokenization = "field" if isinstance(first_text(clause), WholeField) else "word"
-    assumed = {"name": name, "dataType": ["text"], "tokenization": tokenization}
-    return owner | {"properties": [*listed(owner.get("properties")), assumed]}
+def is_field_range(clause: JsonObject) -> bool:
+    """Return True for a range on a declared "field", which the server compares as a whole value."""
+    return clause["operator"] in RANGES and isinstance(first_text(clause), WholeField)
 
 
-def split_texts(
-    clauses: Sequence[JsonObject], class_name: str, classes: Mapping[str, JsonObject]
+def text_conditions(
+    clauses: Iterable[JsonObject], class_name: str, classes: Mapping[str, JsonObject]
 ) -> list[TextCondition]:
-    """Return those of the `whole_clauses` whose property the server splits into words."""
-    found: list[TextCondition] = []
-    for clause in clauses:
-        name = listed(clause["path"])[-1]
-        if "." in name:
-            if isinstance(first_text(clause), WholeField):
-                continue
+    """Return those of the `clauses` that compare texts in a way that the client can repeat.
+
+    `classes` maps class names to definitions. The properties of a class that it lacks are assumed.
+    """
+    found = [
+        TextCondition(clause, classes.get(owner_of(clause, class_name), {}), frozenset(_texts(clause)))
+        for clause in clauses
+    ]
+    return [text for text in found if _is_comparable(text)]
+
+
+def _is_comparable(text: TextCondition) -> bool:
+    if data_type_of(text.definition) not in _TEXT_TYPES:
+        return False  # uuids and dates also take valueText
+    if text.operator not in RANGES:
+        return True
+    # The server compares "field" as a whole value already. Some other tokenizations only the server can apply.
+    return text.is_split and text.definition.get("tokenization") in TOKENIZERS and not is_list(_value(text.clause))
+
+
+def typed_texts(where: JsonObject, class_name: str, classes: Mapping[str, JsonObject]) -> list[TextCondition]:
+    """Return the conditions of typed classes that the server would compare by words, although they mean whole values.
+
+    Raises `QueryValueError` if one is on a text in a nested object.
+    """
+    texts = [text for text in text_conditions(whole_clauses(where), class_name, classes) if text.is_split]
+    for text in texts:
+        if text.is_nested:
             raise QueryValueError(
-                f"{name} can't be compared as a whole value, because it is in a nested object and split into words: "
-                'give it "tokenization": "field". To match words, use has_words.'
+                f"{text.path[-1]} can't be compared as a whole value, because it is in a nested object and split into "
+                'words: give it "tokenization": "field". To match words, use has_words.'
             )
-        owner = with_assumed(clause, classes[owner_of(clause, class_name)])
-        if _is_text(clause, owner) and properties_by_name(owner)[name].get("tokenization") != "field":
-            found.append(TextCondition(clause, owner, frozenset(listed(_value(clause)))))
-    return found
+    return texts
+
+
+def exact_texts(where: JsonObject, class_name: str, classes: Mapping[str, JsonObject]) -> list[TextCondition]:
+    """Return the conditions that `exact=True` compares as whole values.
+
+    Raises `QueryValueError` for a text in a nested object, and `QueryTypeError` for a list given to Equal or NotEqual.
+    """
+    found = text_conditions(compared_clauses(where), class_name, classes)
+    texts = [text for text in found if _property_at(text.path[-1], text.owner)]  # the server reports unknown names
+    for text in texts:
+        name = text.path[-1]
+        if text.is_nested:
+            raise QueryValueError(
+                f"exact=True can't compare {name}, because it is in a nested object: "
+                'store the text in a property of the class, or give it "tokenization": "field" and leave out exact'
+            )
+        if is_list(_value(text.clause)) and not text.operator.startswith("Contains"):
+            raise QueryTypeError(f"{text.operator} on {name} takes one text, a list was given: use ContainsAny")
+    return texts
 
 
 class ExactFilter:
-    """Decides which objects match a validated filter when its texts are compared as whole values.
+    """Decides which objects match a validated filter when some of its conditions compare whole texts.
 
-    `classes` maps class names to definitions. It must have the class that `owner_of` returns for each condition in
-    `compared_clauses(where)`. With `only_typed`, the conditions of dicts are left to the server.
+    The operators of `where` must be `EnumName`s. `texts` are conditions of that very dict, and the server decides all
+    other conditions.
     """
 
-    def __init__(
-        self,
-        where: JsonObject,
-        class_name: str,
-        classes: Mapping[str, JsonObject],
-        operators: Collection[str] = OPERATORS,
-        *,
-        only_typed: bool = False,
-    ) -> None:
-        self._where = with_enum_names(where)
-        self.only_typed = only_typed
-        self.texts = split_texts(whole_clauses(self._where), class_name, classes) if only_typed else []
-        for clause in () if only_typed else compared_clauses(self._where, operators):
-            owner = classes[owner_of(clause, class_name)]
-            if _is_text(clause, owner):
-                self.texts.append(TextCondition(clause, owner, frozenset(listed(_value(clause)))))
+    def __init__(self, where: JsonObject, texts: Sequence[TextCondition]) -> None:
+        self._where = where
+        self.texts = texts
         # This is the filter that remains if every text condition favors a match. All candidates are known to satisfy
         # it, so the server need not be asked about it again.
         self._implied = self._with_texts(lambda _text, is_negated: not is_negated)
@@ -284,11 +331,30 @@ class ExactFilter:
         return visit(self._where, is_negated=False)
 
 
+class TextPages(Protocol):
+    """Reads all matches of a filter, however many they are."""
+
+    def next_rows(self) -> Flow[Mapping[str, Any] | None]:
+        """Return the next page of rows by their uuids, or None after the last page."""
+        ...
+
+
+class TextCheck(NamedTuple):
+    """Asks for the refusal of a write for which words and whole texts select different objects: see `OtherTexts`."""
+
+    reader: Callable[[JsonObject, ExactFilter], TextPages]
+    """Returns the pages of a filter's matches, with the texts that the `ExactFilter` selects."""
+    is_exact: bool = False
+    """True if the write compares whole texts itself, which it does for all operators except Like."""
+    is_continued: bool = False
+    """True if an earlier round of the write has checked all matches."""
+
+
 def _by_words(clause: JsonObject) -> JsonObject:
-    """Return a typed condition as a search for candidates, which no workaround needs to correct."""
-    value = clause.get("valueText")
+    """Return a condition as a search for candidates. `WholeTexts` would otherwise correct a typed one again."""
     if not isinstance(first_text(clause), Whole):
         return clause
+    value = clause["valueText"]
     return clause | {"valueText": [*map(Words, value)] if is_list(value) else Words(value)}
 
 
@@ -315,34 +381,12 @@ def _joined(operator: str, operands: list[Simplified]) -> Simplified:
     return filters[0] if len(filters) == 1 else combined(operator, *filters)
 
 
-def _is_text(clause: JsonObject, owner: JsonObject) -> bool:
-    """Return True if a condition is on a text property of the class `owner`.
-
-    Raises `QueryValueError` for a text in a nested object, and `QueryTypeError` for a list given to Equal or NotEqual.
-    """
-    name: str = listed(clause["path"])[-1]
-    if _data_type(name, owner) not in _TEXT_TYPES or ("." in name and clause["operator"] == "Like"):
-        return False  # uuids and dates also take valueText, and the server reports unknown names
-    if clause["operator"] in RANGES:
-        # The server compares "field" as a whole value already. Some other tokenizations only the server can apply.
-        tokenization = properties_by_name(owner).get(name, {}).get("tokenization")
-        return tokenization != "field" and tokenization in TOKENIZERS and not is_list(_value(clause))
-    if "." in name:
-        raise NestedTextError(
-            f"exact=True can't compare {name}, because it is in a nested object: "
-            'store the text in a property of the class, or give it "tokenization": "field" and leave out exact'
-        )
-    if is_list(_value(clause)) and not clause["operator"].startswith("Contains"):
-        raise QueryTypeError(f"{clause['operator']} on {name} takes one text, a list was given: use ContainsAny")
-    return True
-
-
-def _data_type(name: str, owner: JsonObject) -> str | None:
-    """Return the data type of a property, or None if it does not exist. `name` may be nested: "parts[0].name"."""
+def _property_at(name: str, owner: JsonObject) -> JsonObject:
+    """Return the definition of a property, or {} if it does not exist. `name` may be nested: "parts[0].name"."""
     definition = owner
     for step in name.split("."):
         definition = properties_by_name(definition).get(step.partition("[")[0], {})
-    return data_type_of(definition) if definition else None
+    return definition
 
 
 def _selection(paths: Sequence[Sequence[str]]) -> list[str]:

@@ -1,4 +1,4 @@
-"""`exact=True` compares texts as whole values, and a write without it warns of texts that differ."""
+"""`exact=True` compares texts as whole values, and a write without it is refused if its words find other texts."""
 
 from uuid import UUID
 
@@ -6,6 +6,7 @@ import pytest
 
 import weaviate
 from weaviate import classes as wv
+from weaviate.exceptions import QueryValueError
 
 pytestmark = pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")
 TEXTS = ["a.pdf", "b.pdf", "A.pdf", " a.pdf", "pdf a", "the", "The", "?", "!", "", " ", "ab", "größe", "東京", None]
@@ -126,36 +127,36 @@ def test_has_words_means_words_also_in_an_exact_call(client, files):
     assert client.batch.delete_objects(File, File.source.has_words("pdf"))["results"]["successful"] == 1
 
 
-def test_a_write_by_words_warns_before_it_changes_other_texts(client, files):
-    warning = r"source is 'b\.pdf', although the filter has 'a\.pdf'.*exact=True.*\"tokenization\": \"field\""
+def test_a_write_by_words_is_refused_before_it_changes_other_texts(client, files):
+    error = r"source is 'b\.pdf', although the filter has 'a\.pdf'.*exact=True.*\"tokenization\": \"field\""
 
-    with pytest.raises(UserWarning, match=warning):  # the tests turn warnings into errors
+    with pytest.raises(QueryValueError, match=error):
         client.batch.delete_objects(files, text("Equal", "a.pdf"))
-    with pytest.raises(UserWarning, match=warning):
+    with pytest.raises(QueryValueError, match=error):
         client.batch.update_objects(files, {"number": 9}, where=text("ContainsAny", ["a.pdf"]))
 
     assert numbers(client, files) == [0, 1, 2, 3]
 
 
 @pytest.mark.parametrize(
-    ("where", "exact", "warning"),
+    ("where", "exact", "error"),
     [
-        (text("Like", "Report*"), False, "also matches objects whose source is 'Annual report'.*single words"),
+        (text("Like", "Report*"), None, "also matches objects whose source is 'Annual report'.*exact=False"),
         (text("Like", "Report*"), True, "also matches objects whose source is 'Annual report'"),
         (joined("Or", text("Like", "Report*"), text("Equal", "b.pdf")), True, "also matches .* 'Annual report'"),
-        (text("Like", "man*pdf"), False, "skips objects whose source is 'manual.pdf'"),
-        (text("NotEqual", "report.pdf"), False, "skips objects whose source is 'manual.pdf'.*exact=True"),
-        (joined("And", text("NotEqual", "x.pdf"), text("NotEqual", "y.pdf")), False, "skips .* 'report.pdf'"),
+        (text("Like", "man*pdf"), None, "skips objects whose source is 'manual.pdf'"),
+        (text("NotEqual", "report.pdf"), None, "skips objects whose source is 'manual.pdf'.*exact=True"),
+        (joined("And", text("NotEqual", "x.pdf"), text("NotEqual", "y.pdf")), None, "skips .* 'report.pdf'"),
     ],
 )
 @pytest.mark.same_on_all_versions
-def test_like_and_not_equal_warn_before_a_write(client, make_class, where, exact, warning):
+def test_like_and_not_equal_are_refused_before_a_write(client, make_class, where, exact, error):
     rows = [{"source": each} for each in ("report.pdf", "manual.pdf", "Annual report", "notes.txt")]
     name = fill(client, make_class(SOURCE, NUMBER), rows)
 
-    with pytest.raises(UserWarning, match=warning):
+    with pytest.raises(QueryValueError, match=error):
         client.batch.delete_objects(name, where, exact=exact)
-    with pytest.raises(UserWarning, match=warning):
+    with pytest.raises(QueryValueError, match=error):
         client.batch.update_objects(name, {"number": 9}, where=where, exact=exact)
 
     assert numbers(client, name) == [0, 1, 2, 3]
@@ -166,28 +167,43 @@ def test_like_and_not_equal_warn_before_a_write(client, make_class, where, exact
     "where",
     [joined("Not", text("Equal", "a.pdf")), joined("Not", text("Like", "pd*")), text("ContainsNone", ["a.pdf"])],
 )
-def test_every_negation_warns_before_it_skips_other_texts(client, files, where):
-    with pytest.raises(UserWarning, match="skips objects whose source is"):
+def test_every_negation_is_refused_before_it_skips_other_texts(client, files, where):
+    with pytest.raises(QueryValueError, match="skips objects whose source is"):
         client.batch.delete_objects(files, where)
 
 
-@pytest.mark.same_on_all_versions
-def test_a_write_by_a_pattern_with_more_matches_than_are_checked_is_silent(client, make_class):
-    name = fill(client, make_class(SOURCE, NUMBER), [{"source": f"report{number}"} for number in range(1100)])
+@pytest.mark.parametrize("shards", [1, 3])
+def test_one_other_text_among_many_stops_a_write_until_it_is_gone(client, make_class, shards):
+    name = make_class(SOURCE, NUMBER, shardingConfig={"desiredCount": shards})
+    fill(client, name, [{"source": f"{'Logs' if number % 2 else 'logs'}/p{number}.txt"} for number in range(250)])
+    others = {
+        "logs*": ["a/logs", "old/logs"],
+        "logs/*": ["logs-old", "logs&more"],
+        "*.txt": ["p1.txt.bak"],
+        "logs/p*t": ["logs/pt/a"],
+    }
 
-    assert client.batch.delete_objects(name, text("Like", "report*"))["results"]["successful"] == 1100
+    for pattern, sources in others.items():
+        for source in sources:
+            client.data_object.create({"source": source}, name, UUID(int=2**127))
+            with pytest.raises(QueryValueError, match=f"also matches objects whose source is '{source}'"):
+                client.batch.delete_objects(name, text("Like", pattern))
+            client.data_object.delete(UUID(int=2**127), name)
+
+    assert client.batch.update_objects(name, {"number": 0}, where=text("Like", "*.txt"), dry_run=True).matches == 250
+    assert client.batch.delete_objects(name, text("Like", "logs/*"))["results"]["successful"] == 250
 
 
 @pytest.mark.since("1.33")
-def test_a_negated_pattern_warns_before_it_reaches_a_text_that_fits(client, files):
-    with pytest.raises(UserWarning, match=r"also matches objects whose source is 'report\.pdf'"):
+def test_a_negated_pattern_is_refused_before_it_reaches_a_text_that_fits(client, files):
+    with pytest.raises(QueryValueError, match=r"also matches objects whose source is 'report\.pdf'"):
         client.batch.delete_objects(files, joined("Not", text("Like", "rep*pdf")))
 
     assert numbers(client, files) == [0, 1, 2, 3]
 
 
 @pytest.mark.same_on_all_versions
-def test_a_write_is_silent_if_no_other_text_decides_a_match(client, files):
+def test_a_write_goes_ahead_if_no_other_text_decides_a_match(client, files):
     def matches(where, sender=client):
         return sender.batch.delete_objects(files, where, dry_run=True)["results"]["matches"]
 
@@ -199,6 +215,36 @@ def test_a_write_is_silent_if_no_other_text_decides_a_match(client, files):
     assert matches(text("ContainsAll", ["report", "pdf"])) == 1  # single words mean words
     assert matches(joined("Or", text("Equal", "a.pdf"), below(3))) == 4
     assert matches(text("Equal", "a.pdf"), client.with_options(repairs=False)) == 4
+
+
+@pytest.mark.same_on_all_versions
+def test_a_write_with_exact_false_compares_words(client, files):
+    assert client.batch.update_objects(files, {"number": 9}, where=text("Equal", "a.pdf"), exact=False).updated == 4
+    assert client.batch.delete_objects(files, text("Like", "pd*"), exact=False)["results"]["successful"] == 4
+
+
+@pytest.mark.same_on_all_versions
+def test_words_that_are_meant_stay_words_beside_a_text_that_is_checked(client, files):
+    where = joined("Or", text("ContainsAny", ["report"]), text("Equal", "notes.txt"))
+
+    assert client.batch.delete_objects(files, where)["results"]["successful"] == 1
+
+
+def test_a_write_is_refused_before_it_skips_an_item_that_is_a_stop_word(client, make_class):
+    name = fill(client, make_class(NUMBER, SOURCE | {"dataType": ["text[]"]}), [{"source": ["A"]}, {"source": ["B"]}])
+
+    with pytest.raises((QueryValueError, weaviate.exceptions.UnexpectedStatusCodeException), match="stop ?words"):
+        client.batch.delete_objects(name, text("ContainsAny", ["A", "B"]))
+
+    assert numbers(client, name) == [0, 1]
+
+
+@pytest.mark.same_on_all_versions
+def test_a_write_by_the_words_of_a_nested_text_is_refused(client, make_class):
+    name = make_class({"name": "file", "dataType": ["object"], "nestedProperties": [SOURCE]})
+
+    with pytest.raises(QueryValueError, match=r"file\.source is in a nested object.*exact=False"):
+        client.batch.update_objects(name, {"number": 1}, where=text("Equal", "a.pdf", "file.source"))
 
 
 @pytest.mark.parametrize("where", [None, below(3)], ids=["all", "matches"])
@@ -244,7 +290,7 @@ def test_a_typed_object_with_chosen_properties_is_like_the_result_of_a_query(cli
 def test_a_text_in_a_nested_object_is_rejected(client, make_class):
     name = make_class({"name": "file", "dataType": ["object"], "nestedProperties": [SOURCE]})
 
-    with pytest.raises(weaviate.exceptions.QueryValueError, match=r"file\.source, because it is in a nested object"):
+    with pytest.raises(QueryValueError, match=r"file\.source, because it is in a nested object"):
         client.batch.delete_objects(name, text("Equal", "a.pdf", "file.source"), exact=True)
 
 
@@ -261,7 +307,7 @@ def test_exact_calls_reach_an_object_whose_uuid_was_written_without_hyphens(clie
 def test_an_exact_deletion_rejects_the_filters_that_a_plain_one_rejects(client, files):
     neither = joined("Not", text("Equal", "a.pdf"), text("Equal", "b.pdf"))
 
-    with pytest.raises(weaviate.exceptions.QueryValueError, match="Not takes one operand, 2 were given"):
+    with pytest.raises(QueryValueError, match="Not takes one operand, 2 were given"):
         client.batch.delete_objects(files, neither, exact=True)
     with pytest.raises(weaviate.exceptions.UnexpectedStatusCodeException, match=r"missing an argument|invalid path"):
         client.batch.delete_objects(files, text("Equal", "a.pdf", "folder", "source"), exact=True)
@@ -271,9 +317,9 @@ def test_an_exact_deletion_rejects_the_filters_that_a_plain_one_rejects(client, 
 
 @pytest.mark.parametrize(
     ("tokenization", "exact", "left"),
-    [("word", False, {"family"}), ("word", True, {"after-work", "family"}), ("field", False, {"after-work", "family"})],
+    [("word", False, {"family"}), ("word", True, {"after-work", "family"}), ("field", None, {"after-work", "family"})],
 )
-def test_a_delete_by_a_tag_compares_words_unless_told_otherwise(client, make_class, tokenization, exact, left):
+def test_a_delete_by_a_tag_compares_what_it_is_told_to(client, make_class, tokenization, exact, left):
     name = make_class({"name": "tags", "dataType": ["text[]"], "tokenization": tokenization})
     for tag in ("work", "after-work", "family"):
         client.data_object.create({"tags": [tag]}, name)

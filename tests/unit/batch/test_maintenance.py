@@ -64,7 +64,7 @@ def test_filters_get_the_form_of_the_rest_api(given, sent):
     where = {"operator": "Or", "operands": [{"path": ["p"], **given}, {"path": "p", **given}]}
     before = repr(where)
 
-    batch.delete_objects("Article", where)
+    batch.delete_objects("Article", where, exact=False)
 
     operands = [{"path": ["p"], **sent}] * 2
     assert json.loads(server.requests[-1].content)["match"]["where"] == {"operator": "Or", "operands": operands}

@@ -77,10 +77,10 @@ def test_a_filter_that_says_nothing_is_refused(notes, write, given):
 
 
 @each_write
-@pytest.mark.parametrize("flag", ["dry_run", "exact"])
-def test_a_flag_must_be_a_bool(notes, write, flag):
+@pytest.mark.parametrize(("flag", "value"), [("dry_run", None), ("exact", "no"), ("exact", 0)])
+def test_a_flag_must_be_a_bool(notes, write, flag, value):
     with pytest.raises(TypeError, match=f"^{flag} must"):
-        write(notes, FIRST, **{flag: None})
+        write(notes, FIRST, **{flag: value})
 
 
 ROWS = [{"id": uid(0), "n": 9}]
@@ -226,8 +226,8 @@ def test_an_iteration_shows_what_a_write_would_reach(notes, exact, meant, batch_
 
 
 @each_write
-def test_another_write_warns_of_other_texts_before_it_changes_them(notes, write):
-    with pytest.raises(UserWarning, match="exact=True"):
+def test_another_write_is_refused_before_it_changes_other_texts(notes, write):
+    with pytest.raises(QueryValueError, match=r"exact=True.*exact=False"):
         write(notes, SEA)
 
     assert notes.changed() == []
@@ -290,21 +290,18 @@ def test_a_filter_that_contains_itself_is_refused(notes):
         notes.delete(endless)
 
 
-def test_a_pattern_warns_only_if_it_reaches_a_text_by_one_of_its_words():
+def test_a_pattern_is_refused_only_if_it_reaches_a_text_by_one_of_its_words():
     notes = Notes(["Sea\nsalt", "deep water"])
 
     assert notes.delete(where("text", "Like", "SEA*")) == [0]
-    with pytest.raises(UserWarning, match="deep water"):
+    with pytest.raises(QueryValueError, match="deep water"):
         notes.delete(where("text", "Like", "wat*"))
 
 
-def test_a_repeated_delete_warns_once():
+def test_every_round_of_a_delete_by_words_compares_words():
     notes = Notes(["deep sea"] * 3, settings=Settings(maximum_results=2))
 
-    with pytest.warns(UserWarning, match="exact=True") as caught:
-        assert notes.delete(SEA, all=True) == [0, 1, 2]
-
-    assert len(caught) == 1
+    assert notes.delete(SEA, all=True, exact=False) == [0, 1, 2]
 
 
 def test_a_text_that_stands_for_null_leaves_the_matches_alone(notes):

@@ -1,6 +1,5 @@
-"""The requests of `iterate(properties=...)`, and those of the warning before a write by a text."""
+"""The requests of `iterate(properties=...)`, and those of the check before a write by a text."""
 
-import warnings
 from uuid import UUID
 
 import httpx
@@ -8,6 +7,7 @@ import pytest
 
 import weaviate
 from tests.support.stand_ins import NO_MESSAGES, URL, ScriptedLocalMode, client_by
+from weaviate.exceptions import QueryValueError
 from weaviate.local.server_settings import Settings
 
 A_PDF = {"path": ["source"], "operator": "Equal", "valueText": "a.pdf"}
@@ -55,36 +55,45 @@ def test_each_request_of_a_repeated_deletion_reads_the_class_anew():
     assert [request.method for request in recorder.requests] == ["GET", "DELETE", "GET", "DELETE"]
 
 
-@pytest.mark.parametrize("operator", ["Equal", "Like"])
-def test_the_warning_reads_only_a_sample_of_long_texts(operator):
-    text = "draft " + "x" * 2000
-    client, exchanges = filled("word", [text] * 300)
-    where = {"path": ["source"], "operator": operator, "valueText": "draft" if operator == "Equal" else "*draft*"}
-
-    with warnings.catch_warnings(action="ignore"):
-        assert client.batch.delete_objects("File", where)["results"]["successful"] == 300
-
-    assert sum(response.content.count(text.encode()) for _, response in exchanges) == 100
+def on_source(operator, value):
+    return A_PDF | {"operator": operator, "valueText": value}
 
 
-def test_the_sample_of_short_texts_is_larger():
-    client, _ = filled("word", ["a.pdf"] * 300 + ["b.pdf"])
+@pytest.mark.parametrize(
+    ("where", "number"),
+    [(on_source("Equal", "draft one"), 101), (on_source("Like", "draft*"), 102), (on_source("Like", "*draft*"), 0)],
+    ids=["a sample and an aggregate", "a sample and both ends", "letters within a word"],
+)
+def test_a_dry_run_reads_few_of_many_texts(where, number):
+    client, exchanges = filled("word", ["draft one"] * 300)
 
-    with pytest.warns(UserWarning, match="also matches objects whose source is 'b.pdf'"):
-        client.batch.delete_objects("File", A_PDF, dry_run=True)
+    assert client.batch.delete_objects("File", where, dry_run=True)["results"]["matches"] == 300
+
+    assert sum(response.content.count(b"draft one") for _, response in exchanges[:-1]) == number
 
 
-def test_a_deletion_by_words_warns_once_and_deletes_as_in_v3():
-    client, _ = filled("word", ["a.pdf", "b.pdf", "c.pdf"])
+def test_the_texts_of_a_suffix_are_read_in_one_page_and_without_the_star():
+    client, exchanges = filled("word", [f"p{number}.pdf" for number in range(1100)], query_api="graphql")
 
-    with warnings.catch_warnings(record=True, action="always") as caught:
-        answer = client.batch.delete_objects("File", A_PDF, all=True)
+    assert client.batch.delete_objects("File", on_source("Like", "*.pdf"), dry_run=True)["results"]["matches"] == 1100
 
-    assert (len(caught), answer["results"]["successful"]) == (1, 3)
+    _sample, page = (request.content for request, _ in exchanges if request.target == "/v1/graphql")
+    assert b"pdf" in page
+    assert b"*" not in page
+
+
+@pytest.mark.parametrize("query_api", ["auto", "graphql"])
+def test_a_small_deletion_by_words_takes_one_query_more_than_one_by_a_field(query_api):
+    def requests(tokenization):
+        client, exchanges = filled(tokenization, ["a.pdf", "notes.txt"], query_api=query_api)
+        assert client.batch.delete_objects("File", A_PDF)["results"]["successful"] == 1
+        return len(exchanges)
+
+    assert requests("word") == requests("field") + 1
 
 
 @pytest.mark.parametrize("status", [404, 500])
-def test_a_deletion_gets_no_warning_if_its_class_can_t_be_read(status):
+def test_a_deletion_that_can_t_be_checked_needs_exact_false(status):
     deleted = {"results": {"matches": 1, "successful": 1}}
 
     def respond(request):
@@ -92,4 +101,6 @@ def test_a_deletion_gets_no_warning_if_its_class_can_t_be_read(status):
 
     client, _ = client_by(respond)
 
-    assert client.batch.delete_objects("File", A_PDF) == deleted
+    with pytest.raises(QueryValueError, match=r"can't check which objects of File .* pass exact=False"):
+        client.batch.delete_objects("File", A_PDF)
+    assert client.batch.delete_objects("File", A_PDF, exact=False) == deleted

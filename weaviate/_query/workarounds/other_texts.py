@@ -3,42 +3,45 @@
 from __future__ import annotations
 
 import re
-from contextlib import suppress
+from dataclasses import replace
+from functools import partial
 from itertools import compress
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import data_type_of, expiry_filter, expiry_property
 from weaviate._core.objects import COMPARISONS, RANGES
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, Whole
-from weaviate._query.conditions import by_uuids, combined, every_object, lone_range, read_whole, signed_conditions
+from weaviate._query.conditions import by_uuids, combined, every_object, replaced, signed_conditions
 from weaviate._query.exact_texts import (
     OPERATORS,
     POSITIVE_OPERATORS,
     ExactFilter,
-    NestedTextError,
     compared_clauses,
     first_text,
     owner_of,
-    with_assumed,
+    text_conditions,
 )
 from weaviate._query.look_ups import UUID, NoAnswerError, uuids_of
+from weaviate._query.stored_texts import (
+    all_have_prefix,
+    has_no_other_texts,
+    lists_all_targets,
+    rows_with_texts,
+)
 from weaviate._query.workaround import Workaround, rows_of
-from weaviate._query.workarounds.whole_texts import has_no_other_texts
-from weaviate.exceptions import QueryTypeError, QueryValueError
+from weaviate.exceptions import QueryValueError
 from weaviate.search.fields import EnumName
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Collection, Mapping, Sequence
 
     from weaviate._core.server_faults import Release
-    from weaviate._query.class_request import ClassRequest
-    from weaviate._query.exact_texts import TextCondition
+    from weaviate._query.class_request import ClassRequest, Rows
+    from weaviate._query.exact_texts import TextCheck, TextCondition
+    from weaviate._query.look_ups import LookUps
     from weaviate._query.staged_query import StageFlow
     from weaviate._query.workaround import WorkaroundFlow
     from weaviate.types import JsonObject
-
-_SAMPLE = 100
 
 _ADVICE = 'To compare whole values, pass exact=True, or create the property with "tokenization": "field".'
 _ADVICE_FOR_LIKE = (
@@ -54,10 +57,12 @@ class OtherTexts(Workaround):
     Symptom: the server compares the words of a text, and ignores stop words. So `Equal "a.pdf"` matches "b.pdf",
     `NotEqual "report.pdf"` skips "manual.pdf", `Like "Report*"` matches "Annual report", and `LessThan "m"` matches
     "Zoe Adams".
-    Remedy: raise an error, unless the call has `exact=False`, or words and whole texts select the same objects.
+    Remedy: raise an error, unless the call has `exact=False`, or words and whole texts select the same objects. The
+    write then reaches only objects whose texts were compared.
     Cost: a cached lookup of the class definition. Unless the tokenization is "field", the client also reads the texts
     of up to 100 matches, and of as many objects that may be skipped. If there are more, one aggregate usually settles
-    it. For patterns and ranges, the client reads the texts of all matches.
+    it, or two sorted queries for a prefix in one shard. Otherwise the client reads the texts of all matches.
+    Such a large write is provisional, so the texts of each part are read just before it is written.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher.go#L869-L942
     """
 
@@ -67,124 +72,175 @@ class OtherTexts(Workaround):
     triggers = OPERATORS | {"Like"}
 
     def applies(self, request: ClassRequest) -> bool:
-        return request.checks_texts and bool(self._by_words(request))
+        return bool(self._clauses(request))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         classes: dict[str, JsonObject] = {}
-        for clause in compared_clauses(request.where, self.triggers):
-            if (name := owner_of(clause, request.class_name)) not in classes:
-                classes[name] = yield from self.server.recent_class(name)
-            classes[name] = with_assumed(clause, classes[name])
-        try:
-            with suppress(QueryTypeError, NestedTextError):  # the client can't compare the texts of this filter
-                yield from self._check(request, classes)
-        except NoAnswerError as error:
-            raise QueryValueError(
-                f"Weaviate compares the words of a text, and the client can't check which objects of "
-                f"{request.class_name} this write would reach: {str(error).rstrip('.')}. "
-                f'If you mean words, or the property has "tokenization": "field", pass exact=False.'
-            ) from None
+        for name in sorted({owner_of(clause, request.class_name) for clause in self._clauses(request)}):
+            classes[name] = yield from self.server.recent_class(name)
+        texts = text_conditions(self._clauses(request), request.class_name, classes)
+        if request.text_check is not None:
+            try:
+                request = yield from _Comparison(self.server, request, request.text_check, texts).checked_request()
+            except NoAnswerError as error:
+                raise QueryValueError(
+                    f"Weaviate compares the words of a text, and the client can't check which objects of "
+                    f"{request.class_name} this write would reach: {str(error).rstrip('.')}. "
+                    f'If you mean words, or the property has "tokenization": "field", pass exact=False.'
+                ) from None
         return (yield from rows_of(request))
 
-    def _by_words(self, request: ClassRequest) -> list[JsonObject]:
-        """Return the conditions that the write leaves to the server."""
-        if request.is_exact:
-            return compared_clauses(request.where, {"Like"})
-        clauses = compared_clauses(request.where, self.triggers)
+    def _clauses(self, request: ClassRequest) -> list[JsonObject]:
+        """Return the conditions that may need a check. `WholeTexts` has corrected those of typed classes."""
+        check, clauses = request.text_check, compared_clauses(request.where, self.triggers)
+        if check is None or (check.is_exact and all(clause["operator"] != "Like" for clause in clauses)):
+            return []
         return [clause for clause in clauses if not isinstance(first_text(clause), Whole)]
 
-    def _check(self, request: ClassRequest, classes: dict[str, JsonObject]) -> StageFlow[None]:
-        """Raise for the first object for which words and whole texts disagree."""
-        whole = ExactFilter(request.where, request.class_name, classes, self.triggers)
-        by_words = self._by_words(request)
-        texts = [text for text in whole.texts if text.clause in by_words and _suggests_whole_texts(text)]
-        # What a pattern misses, its negation reaches.
-        reaching = [
-            text
-            for text in texts
-            if _selects(text, request.where) or _before_inner_wildcard(text) or text.clause["operator"] in RANGES
-        ]
 
-        def check(rows: dict[str, JsonObject]) -> StageFlow[None]:
-            reached = set(rows)
-            if request.is_exact:
-                reached = yield from self._matches(ExactFilter(request.where, request.class_name, classes), rows)
-            for uuid in sorted(reached - (yield from self._matches(whole, rows))):
-                for text in reaching:
-                    must_match = _is_positive(text) and _selects(text, request.where)
-                    if text.matches(rows[uuid]) != must_match:
-                        self._refuse("also matches", text, rows[uuid])
+class _Comparison:
+    """Compares the objects that one write selects by words with those that it would select by whole texts."""
 
+    def __init__(
+        self, server: LookUps, request: ClassRequest, check: TextCheck, texts: Sequence[TextCondition]
+    ) -> None:
+        self._server = server
+        self._request = request
+        self._check = check
+        self._exact = [text for text in texts if check.is_exact and text.operator != "Like"]
+        """The conditions that the write itself compares as whole values."""
+        self._doubted = [text for text in texts if text not in self._exact and _suggests_whole_texts(text)]
+        """The conditions that the server compares by words, although the user may mean whole values."""
+        self._whole = ExactFilter(request.where, [*self._exact, *self._doubted])
+
+    def checked_request(self) -> StageFlow[ClassRequest]:
+        """Raise `QueryValueError` if words and whole texts disagree. Return a write that reaches no unchecked text."""
+        request = self._request
+        for text in self._doubted:
+            if text.is_nested:
+                raise NoAnswerError(f"{text.path[-1]} is in a nested object")
+        reaching = [text for text in self._doubted if _may_reach_others(text, request.where)]
+        if request.among is not None:
+            if reaching and request.among:
+                where = _with_cheaper_patterns(request.where, reaching, self._server.release)
+                rows, _ = yield from rows_with_texts(self._server, self._whole.selection, where, len(request.among))
+                yield from self._refuse_reached(reaching, _by_uuid(rows))
+            return request
+        if self._check.is_continued:
+            return replace(request, is_provisional=True) if reaching else request
         if reaching:
-            yield from self._check_matches(request, request.where, whole, reaching, check)
-        yield from self._check_skipped(request, whole, texts)
+            uuids = yield from self._compare_all(request.where, reaching, partial(self._refuse_reached, reaching))
+            is_listed = uuids is not None and lists_all_targets(self._server)
+            request = request.with_checked(uuids or []) if is_listed else replace(request, is_provisional=True)
+        yield from self._compare_skipped()
+        return request
 
-    def _check_skipped(self, request: ClassRequest, whole: ExactFilter, texts: list[TextCondition]) -> StageFlow[None]:
-        release, where = self.server.connection.apis.release, request.where
-        filters = [_maybe_skipped(text, release, selects=_selects(text, where)) for text in texts]
-        skipping = list(compress(texts, filters))
+    def _compare_skipped(self) -> StageFlow[None]:
+        where, release = self._request.where, self._server.release
+        filters = [_maybe_skipped(text, release, selects=_selects(text, where)) for text in self._doubted]
+        if skipping := list(compress(self._doubted, filters)):
+            candidates = self._whole.with_candidates(skipping, combined("Or", *filter(None, filters)))
+            yield from self._compare_all(candidates, skipping, partial(self._refuse_skipped, skipping))
 
-        def check(rows: dict[str, JsonObject]) -> StageFlow[None]:
-            if meant := (yield from self._matches(whole, rows)):
-                reached = yield from self._uuids(combined("And", where, by_uuids(sorted(meant))), len(meant))
-                for uuid in sorted(meant - reached):
-                    for text in skipping:
-                        self._refuse("skips", text, rows[uuid])
-
-        if skipping:
-            candidates = whole.with_candidates(skipping, combined("Or", *filter(None, filters)))
-            yield from self._check_matches(request, candidates, whole, skipping, check)
-
-    def _check_matches(
+    def _compare_all(
         self,
-        request: ClassRequest,
         where: JsonObject,
-        whole: ExactFilter,
-        texts: list[TextCondition],
-        check: Callable[[dict[str, JsonObject]], StageFlow[None]],
-    ) -> StageFlow[None]:
-        """Pass all matches of `where` to `check`, by uuid and in pages, unless an aggregate shows their texts."""
-        from weaviate.data.match_finder import TextReader
+        texts: Sequence[TextCondition],
+        compare: Callable[[Mapping[str, JsonObject]], StageFlow[None]],
+    ) -> StageFlow[list[str] | None]:
+        """Pass all matches of `where` to `compare`, unless a cheaper lookup shows that their `texts` agree.
 
-        where = read_whole(where) if lone_range(where) else where  # or the page has only the lowest words
-        server = self.server
-        definition = server.cached_class(server.class_name)
-        # Local mode warns if a query leaves out this date.
-        date = expiry_property(definition) if server.connection.apis.local_time is not None else None
-        selection = " ".join(filter(None, [*whole.selection, date, UUID]))
-        page, limit = yield from server.first_rows(selection, _SAMPLE, where=where)
-        yield from check(dict(zip(uuids_of(page), page, strict=True)))
-        if len(page) < limit and not expiry_filter(definition):  # expired objects leave a page short
-            return
+        Return their uuids if they are few, and otherwise None.
+        """
+        rows, is_complete = yield from rows_with_texts(self._server, self._whole.selection, where)
+        yield from compare(_by_uuid(rows))
+        if is_complete:
+            return uuids_of(rows)
         for text in texts:
-            has_few_texts = len(text.path) == 1 and text.clause["operator"] not in {*RANGES, "Like"}
-            if not (has_few_texts and (yield from has_no_other_texts(server, text, where))):
-                reader = TextReader(
-                    server.connection, server.class_name, request.arguments.get("tenant"), where, whole, None
-                )
-                yield from reader.read_all(check, definition or None)
-                return
+            if not (yield from self._agrees(text, where)):
+                pages = self._check.reader(_with_cheaper_patterns(where, texts, self._server.release), self._whole)
+                while (page := (yield from pages.next_rows())) is not None:
+                    yield from compare(page)
+                break
+        return None
 
-    def _matches(self, exact: ExactFilter, rows: dict[str, JsonObject]) -> StageFlow[set[str]]:
+    def _agrees(self, text: TextCondition, where: JsonObject) -> StageFlow[bool]:
+        """Return True if a condition is known to decide the matches of `where` rightly, without reading them all."""
+        if len(text.path) > 1 or text.operator in RANGES or _dropped_values(text, self._server.release):
+            return False
+        prove = all_have_prefix if text.operator == "Like" else has_no_other_texts
+        return (yield from prove(self._server, text, where))
+
+    def _refuse_reached(self, texts: Sequence[TextCondition], rows: Mapping[str, JsonObject]) -> StageFlow[None]:
+        """Raise if the write reaches one of the `rows` only by words."""
+        reached = set(rows)
+        if self._exact:
+            reached = yield from self._matches(ExactFilter(self._request.where, self._exact), rows)
+        for uuid in sorted(reached - (yield from self._matches(self._whole, rows))):
+            for text in texts:
+                must_match = _is_positive(text) and _selects(text, self._request.where)
+                if text.matches(rows[uuid]) != must_match:
+                    self._refuse("also matches", text, rows[uuid])
+
+    def _refuse_skipped(self, texts: Sequence[TextCondition], rows: Mapping[str, JsonObject]) -> StageFlow[None]:
+        """Raise if the write skips one of the `rows` although its whole texts match."""
+        if meant := (yield from self._matches(self._whole, rows)):
+            reached = yield from self._uuids(combined("And", self._request.where, by_uuids(sorted(meant))), meant)
+            for uuid in sorted(meant - reached):
+                for text in texts:
+                    self._refuse("skips", text, rows[uuid])
+
+    def _matches(self, exact: ExactFilter, rows: Mapping[str, JsonObject]) -> StageFlow[set[str]]:
         matching, follow_up = exact.decide(rows)
         if follow_up is not None:
-            matching += yield from self._uuids(follow_up, len(rows))
+            matching += yield from self._uuids(follow_up, rows)
         return set(matching)
 
-    def _uuids(self, where: JsonObject, limit: int) -> StageFlow[set[str]]:
-        return set(uuids_of((yield from self.server.rows(UUID, where=where, limit=limit))))
+    def _uuids(self, where: JsonObject, candidates: Collection[str]) -> StageFlow[set[str]]:
+        return set(uuids_of((yield from self._server.rows(UUID, where=where, limit=len(candidates)))))
 
     def _refuse(self, verb: str, text: TextCondition, row: JsonObject) -> None:
-        """Raise `QueryValueError` if the row has a text that the filter does not have."""
-        if others := [each for each in text.texts(row) if each not in text.values]:
+        """Raise `QueryValueError` if the row has a text that the filter does not have, or that the server drops."""
+        compared = text.values - _dropped_values(text, self._server.release)
+        if others := [each for each in text.texts(row) if each not in compared]:
             given = ", ".join(map(repr, sorted(text.values)))
-            advice = _ADVICE_FOR_LIKE if text.clause["operator"] == "Like" else _ADVICE
-            values = self.server.class_name, verb, ".".join(text.path), others[0], given, f"{advice} {_IF_MEANT}"
+            advice = _ADVICE_FOR_LIKE if text.operator == "Like" else _ADVICE
+            values = self._server.class_name, verb, ".".join(text.path), others[0], given, f"{advice} {_IF_MEANT}"
             raise QueryValueError(f"Weaviate {server_faults.OTHER_TEXTS.about(*values)}")
 
 
+def _by_uuid(rows: Rows) -> dict[str, JsonObject]:
+    return dict(zip(uuids_of(rows), rows, strict=True))
+
+
+def _with_cheaper_patterns(where: JsonObject, texts: Sequence[TextCondition], release: Release) -> JsonObject:
+    """Return a filter with the same matches, whose patterns lack the words that are only stars.
+
+    "*.pdf" has the words "*" and "pdf". For the star, the server reads its whole index, and would do so for each page.
+    """
+    replacements: list[tuple[JsonObject, JsonObject]] = []
+    for text in texts:
+        if text.operator == "Like" and text.definition.get("tokenization") == "word":
+            words = Analyzer.of(text.definition).patterns("".join(text.values))
+            kept = " ".join(word for word in words if word.strip("*"))
+            if kept != " ".join(words) and text.words_of(kept, release):
+                replacements.append((text.clause, _condition(text, "Like", kept)))
+    cheaper: JsonObject = replaced(where, replacements)
+    return cheaper
+
+
+def _dropped_values(text: TextCondition, release: Release) -> set[str]:
+    """Return the values of a Contains operator that the server ignores, such as the stop word "A" in ["A", "B"]."""
+    return text.wordless(release) if text.operator.startswith("Contains") else set()
+
+
+def _may_reach_others(text: TextCondition, where: JsonObject) -> bool:
+    """Return True if a condition can let an object pass by its words. What a pattern misses, its negation reaches."""
+    return _selects(text, where) or text.operator in RANGES or _before_inner_wildcard(text) is not None
+
+
 def _is_positive(text: TextCondition) -> bool:
-    return text.clause["operator"] in {*POSITIVE_OPERATORS, *RANGES, "Like"}
+    return text.operator in {*POSITIVE_OPERATORS, *RANGES, "Like"}
 
 
 def _selects(text: TextCondition, where: JsonObject) -> bool:
@@ -194,16 +250,17 @@ def _selects(text: TextCondition, where: JsonObject) -> bool:
 
 def _suggests_whole_texts(text: TextCondition) -> bool:
     """Return False if the text is not split, or for Contains or Like with single words, which ask for words."""
-    tokenization, operator = text.definition.get("tokenization"), text.clause["operator"]
-    if tokenization == "field":
+    if not text.is_split:
         return False
-    if operator == "Like" and re.fullmatch(r"\*[^\W_]+\*", "".join(text.values)):
-        return False  # a text has these letters if one of its words has them
-    if operator != "Like" and data_type_of(text.definition).endswith("[]"):
-        return True  # the items of a list are its values
-    if operator in COMPARISONS or (operator == "Like" and re.search(r"[*?]", "".join(text.values))):
+    if text.operator == "Like":
+        pattern = "".join(text.values)
+        if re.fullmatch(r"\*[^\W_]+\*", pattern):
+            return False  # a text has these letters if one of its words has them
+        if re.search(r"[*?]", pattern):
+            return True
+    elif text.operator in COMPARISONS or text.is_list:  # the items of a list are its values
         return True
-    if tokenization in {"lowercase", "whitespace"}:
+    if text.definition.get("tokenization") in {"lowercase", "whitespace"}:
         return any(len(value.split()) != 1 for value in text.values)
     return not all(value.isalnum() for value in text.values)
 
@@ -211,18 +268,20 @@ def _suggests_whole_texts(text: TextCondition) -> bool:
 def _before_inner_wildcard(text: TextCondition) -> str | None:
     """Return a pattern of Like up to its first inner wildcard, or None. Such a wildcard can't span two words."""
     start = re.match(r"([*?]*[^*?]*\w)[*?]+\w", "".join(text.values))
-    return start[1] if start and text.clause["operator"] == "Like" else None
+    return start[1] if start and text.operator == "Like" else None
 
 
 def _maybe_skipped(text: TextCondition, release: Release, *, selects: bool) -> JsonObject | None:
     """Return a filter for the objects that a condition may skip although their whole texts pass, or None."""
-    operator = text.clause["operator"]
+    operator = text.operator
     if selects and operator in RANGES:
         # The server wants a word in the range for each word of the limit, and "2024-01" has none above "2024".
         limit = "".join(text.values)
         if len(Analyzer.of(text.definition).tokens(limit)) > 1:
             return every_object()
         return _condition(text, "Equal", limit) if operator == "GreaterThan" else None
+    if selects and _dropped_values(text, release):
+        return every_object()
     if selects:
         start = _before_inner_wildcard(text)
         return None if start is None else _condition(text, "Like", f"{start}*")

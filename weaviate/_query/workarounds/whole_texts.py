@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from weaviate._core.definitions import expiry_filter, expiry_property, has_tenants
+from weaviate._core.definitions import has_tenants
 from weaviate._core.objects import RANGES
-from weaviate._core.tokenization import TOKENIZERS, Analyzer, WholeField, Words
+from weaviate._core.tokenization import TOKENIZERS, WholeField, Words
 from weaviate._query.conditions import (
     FIRST_WITH_NOT,
     by_uuids,
@@ -16,12 +16,19 @@ from weaviate._query.conditions import (
     listed,
     narrowed,
     property_of,
+    read_whole,
     replaced,
     required_filters,
     signed_conditions,
 )
-from weaviate._query.exact_texts import POSITIVE_OPERATORS, first_text, owner_of, split_texts, whole_clauses
-from weaviate._query.look_ups import UUID, LookUps, NoAnswerError, uuids_of
+from weaviate._query.exact_texts import POSITIVE_OPERATORS, first_text, owner_of, typed_texts, whole_clauses
+from weaviate._query.look_ups import LookUps, NoAnswerError, uuids_of
+from weaviate._query.stored_texts import (
+    has_no_other_texts,
+    lists_all_targets,
+    rows_with_texts,
+    with_expiry_and_uuid,
+)
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.where import METADATA
@@ -37,7 +44,6 @@ if TYPE_CHECKING:
     from weaviate._query.workaround import WorkaroundFlow
     from weaviate.types import JsonObject
 
-_FEW = 100
 _POSITIVE_FORMS = {"ContainsNone": EnumName("ContainsAny"), "NotEqual": EnumName("Equal")}
 
 
@@ -46,10 +52,11 @@ class WholeTexts(Workaround):
 
     Symptom: the server compares words, so `== "Verified"` matches "Not Verified".
     Remedy: send a plain query as it is, and check its rows. Otherwise ask which texts have these words. If others do,
-    list their objects, and correct the filter by uuids.
+    list their objects, and correct the filter by uuids. A write reaches only objects whose texts were compared.
     Cost: none for the tokenization "field". Otherwise the cached class definition, and one aggregate for each condition
     unless the rows prove the answer. If other texts have the words, a count and a list of the candidates too.
     Limit: raises if that list would have 10,000 objects.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher.go#L869-L942
     """
 
     name = "whole texts"
@@ -60,51 +67,48 @@ class WholeTexts(Workaround):
         return bool(whole_clauses(request.where))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        texts = yield from self._split_texts(request, trusts_module=request.kind != "Write")
+        texts = yield from self._split_texts(request, trusts_field=request.kind != "Write")
         if not texts:
             rows = yield from rows_of(request)
-            # The module says "field", but a class that auto-schema has made splits its texts.
-            if not _shows_other_text(request, rows):
+            # A typed class may declare "field" for a property that auto-schema has created with words.
+            if _shows_other_text(request, rows):
+                texts = yield from self._split_texts(request, trusts_field=False)
+            if not texts:
                 return rows
-            if not (texts := (yield from self._split_texts(request, trusts_module=False))):
-                return rows
-        elif self._rows_can_prove(request, texts):
+        elif _is_plain_query(request) and self._narrows_words(request, texts):
             shown = request.selecting(text.path[0] for text in texts)
             if (yield from _has_right_start(shown, texts)):
                 rows = yield from rows_of(shown)
                 if _all_match(shown, rows, texts):
                     return rows
-        replacements: list[tuple[JsonObject, JsonObject]] = []
-        for text in texts:
-            try:
-                right = yield from self._corrected(request, text, texts)
-            except NoAnswerError as error:
-                if request.kind != "Write":
-                    yield from rows_of(request)  # a missing class or tenant gets the usual error
-                raise _refusal(request, text, str(error)) from None
-            if right is not text.clause:
-                replacements.append((text.clause, right))
-        return (yield from rows_of(request.changed(where=replaced(request.where, replacements))))
+        try:
+            right = yield from self._right_request(request, texts)
+        except NoAnswerError as error:
+            if request.kind != "Write":
+                yield from rows_of(request)  # a missing class or tenant gets the usual error
+            raise _refusal(request, texts, str(error)) from None
+        return (yield from rows_of(right))
 
-    def _split_texts(self, request: ClassRequest, *, trusts_module: bool) -> StageFlow[list[TextCondition]]:
+    def _split_texts(self, request: ClassRequest, *, trusts_field: bool) -> StageFlow[list[TextCondition]]:
+        """Return the typed conditions that the server would compare by words.
+
+        With `trusts_field`, a declared "field" needs no lookup, unless the client has once seen another tokenization.
+        """
         classes: dict[str, JsonObject] = {}
         for clause in whole_clauses(request.where):
             name = owner_of(clause, request.class_name)
-            if trusts_module and isinstance(first_text(clause), WholeField):
-                classes.setdefault(name, self.server.cached_class(name))
-            else:
+            classes.setdefault(name, self.server.last_seen_class(name))
+            is_trusted = trusts_field and isinstance(first_text(clause), WholeField)
+            if not is_trusted or typed_texts(clause, request.class_name, classes):
                 classes[name] = yield from self.server.recent_class(name)
-        return split_texts(whole_clauses(request.where), request.class_name, classes)
+        return typed_texts(request.where, request.class_name, classes)
 
-    def _rows_can_prove(self, request: ClassRequest, texts: Sequence[TextCondition]) -> bool:
-        """Return True if the answer is right when each of its rows has the whole texts."""
-        is_plain = request.arguments.keys().isdisjoint({"group", "groupBy"}) and not (request.offset and request.embeds)
-        if request.kind != "Get" or not is_plain or request.calls_models:
-            return False
+    def _narrows_words(self, request: ClassRequest, texts: Sequence[TextCondition]) -> bool:
+        """Return True if the right matches are those of the server's matches that have all the whole texts."""
         required = [*required_filters(request.where)]
         return all(
             len(text.path) == 1
-            and text.clause["operator"] in POSITIVE_OPERATORS
+            and text.operator in POSITIVE_OPERATORS
             and self._has_words(text)
             and any(text.clause is each for each in required)
             for text in texts
@@ -112,69 +116,94 @@ class WholeTexts(Workaround):
 
     def _has_words(self, text: TextCondition) -> bool:
         """Return True if the words of a condition find all objects with its texts. Stop words find none."""
-        if text.clause["operator"] in RANGES:
-            return False
-        is_known = text.definition["tokenization"] in TOKENIZERS
-        return not is_known or all(text.words_of(value, self.server.release) for value in text.values)
+        return text.operator not in RANGES and not text.wordless(self.server.release)
 
-    def _corrected(
-        self, request: ClassRequest, text: TextCondition, texts: Sequence[TextCondition]
-    ) -> StageFlow[JsonObject]:
-        """Return a condition that is right for all objects that pass the rest of the filter.
+    def _right_request(self, request: ClassRequest, texts: Sequence[TextCondition]) -> StageFlow[ClassRequest]:
+        """Return the request with a filter that matches the objects with the whole texts."""
+        may_be_few = request.kind == "Write" and request.among is None and lists_all_targets(self.server)
+        if may_be_few and self._narrows_words(request, texts):
+            # The filter can usually stay as it is, and then also finds the uuids that were written in mixed case.
+            selection = [text.path[0] for text in texts]
+            rows, may_be_few = yield from rows_with_texts(self.server, selection, request.where)
+            if may_be_few and all(text.matches(row) for row in rows for text in texts):
+                return request.with_checked(uuids_of(rows))
+        replacements: list[tuple[JsonObject, JsonObject]] = []
+        is_provisional = request.is_provisional
+        for text in texts:
+            rows = yield from self._candidates(request, text, texts, may_be_few=may_be_few)
+            right = self._by_words(text) if rows is None else self._by_uuids(request, text, rows)
+            if right is not text.clause:
+                replacements.append((text.clause, right))
+            # The words would also match the first other text that is written after the lookup.
+            is_provisional |= rows is None and request.kind == "Write"
+        request = request.changed(where=replaced(request.where, replacements))
+        return replace(request, is_provisional=True) if is_provisional else request
 
-        A list of uuids names the objects that the user means, so that it can't let a later write match.
-        """
-        clause, operator = text.clause, text.clause["operator"]
-        is_negated = next(sign for each, sign in signed_conditions(request.where) if each is clause)
-        others = [each.clause for each in texts if not self._has_words(each)]
-        rest = [
-            each for each in required_filters(request.where) if _is_reliable(each) and each not in (clause, *others)
-        ]
-        candidates = combined("And", *rest) if rest else None
-        by_words: JsonObject | None = None
-        rows: Rows | None = None
+    def _candidates(
+        self, request: ClassRequest, text: TextCondition, texts: Sequence[TextCondition], *, may_be_few: bool
+    ) -> StageFlow[Rows | None]:
+        """Return the objects that a condition must decide, with their texts, or None if its words decide rightly."""
+        unreliable = [text.clause, *(each.clause for each in texts if not self._has_words(each))]
+        rest = [each for each in required_filters(request.where) if _is_reliable(each) and each not in unreliable]
+        where = combined("And", *rest) if rest else None
         if self._has_words(text):
-            by_words = clause | {"operator": _POSITIVE_FORMS.get(operator, operator)}
-            candidates = narrowed(candidates, by_words)
-            rows = yield from self._few_targets(request, text, candidates)
-            if rows is None and (yield from self._is_clear(request, text, by_words, candidates)):
-                return self._opposite(text, by_words) if operator in _POSITIVE_FORMS else clause
-        if rows is None:
-            rows = yield from _all_matches(self.server, text.selection, candidates)
+            where = narrowed(where, _positive(text))
+            if may_be_few:
+                rows, is_complete = yield from rows_with_texts(self.server, text.selection, where)
+                if is_complete:
+                    return rows
+            if (yield from self._is_clear(request, text, where)):
+                return None
+        return (yield from _all_matches(self.server, text.selection, where))
+
+    def _is_clear(self, request: ClassRequest, text: TextCondition, where: JsonObject) -> StageFlow[bool]:
+        """Return True if no other text among the candidates `where` has the words of a condition."""
+        server, name = self.server, text.path[-1]
+        if len(text.path) > 1:  # an aggregate can't follow a cross-reference, so it asks about all possible targets
+            tenant = request.arguments.get("tenant") if has_tenants(text.owner) else None
+            server = LookUps(self.server.query, request.kind, text.path[-2], tenant)
+            where = _positive(text) | {"path": [name]}
+        if text.is_list:
+            return (yield from has_no_other_texts(server, text, where))
+        stored = yield from server.distinct(name, where, len(text.values))
+        return stored is not None and stored <= text.values
+
+    def _by_uuids(self, request: ClassRequest, text: TextCondition, rows: Rows) -> JsonObject:
+        """Return a condition that is right for the candidates `rows`.
+
+        Its uuids name the objects that the whole filter may select, so that no object that is written later matches.
+        """
+        by_words = self._by_words(text) if self._has_words(text) else None
         matching = by_uuids(uuids_of(row for row in rows if text.matches(row)))
-        if by_words and operator in _POSITIVE_FORMS:
-            return combined("Or", self._opposite(text, by_words), matching)
-        if is_negated:
+        if by_words and text.operator in _POSITIVE_FORMS:
+            return combined("Or", by_words, matching)
+        if any(is_negated for each, is_negated in signed_conditions(request.where) if each is text.clause):
             matching = combined("Not", by_uuids(uuids_of(row for row in rows if not text.matches(row))))
         return narrowed(by_words, matching)
 
-    def _few_targets(self, request: ClassRequest, text: TextCondition, where: JsonObject) -> StageFlow[Rows | None]:
-        """Return the candidates of a small write, which then can't reach another text that is written meanwhile."""
-        if request.kind != "Write" or expiry_filter(self.server.cached_class(request.class_name)):
-            return None
-        rows, limit = yield from self.server.first_rows(" ".join([*text.selection, UUID]), _FEW, where=where)
-        return rows if len(rows) < limit else None
-
-    def _is_clear(
-        self, request: ClassRequest, text: TextCondition, by_words: JsonObject, candidates: JsonObject
-    ) -> StageFlow[bool]:
-        if len(text.path) == 1:
-            return has_no_other_texts(self.server, text, candidates)
-        tenant = request.arguments.get("tenant") if has_tenants(text.owner) else None
-        targets = LookUps(self.server.query, request.kind, text.path[-2], tenant)
-        return has_no_other_texts(targets, text, by_words | {"path": text.path[-1:]})
-
-    def _opposite(self, text: TextCondition, by_words: JsonObject) -> JsonObject:
-        """Return a filter for the texts that lack a word. `NotEqual "a b"` would find those that lack both."""
-        clause = text.clause
-        if clause["operator"] != "NotEqual":
-            return clause
+    def _by_words(self, text: TextCondition) -> JsonObject:
+        """Return a condition that is right unless another text has all of its words."""
+        if text.operator != "NotEqual":
+            return text.clause
+        # `NotEqual "a b"` finds only the texts that lack both words.
         if len(text.path) == 1 and self.server.release >= FIRST_WITH_NOT:
-            return combined("Not", by_words)
-        if text.definition["tokenization"] not in TOKENIZERS:
+            return combined("Not", _positive(text))
+        if text.definition.get("tokenization") not in TOKENIZERS:
             raise NoAnswerError("only the server knows its words")
         words = text.words_of("".join(text.values), self.server.release)
-        return combined("Or", *(clause | {"valueText": Words(word)} for word in words))
+        return combined("Or", *(text.clause | {"valueText": Words(word)} for word in words))
+
+
+def _positive(text: TextCondition) -> JsonObject:
+    """Return the condition that finds the objects with the words of a text, also for NotEqual and ContainsNone."""
+    return text.clause | {"operator": _POSITIVE_FORMS.get(text.operator, text.clause["operator"])}
+
+
+def _is_plain_query(request: ClassRequest) -> bool:
+    """Return True for a query whose rows show all that its filter has decided, and that calls no model on them."""
+    if request.kind != "Get" or request.calls_models or "group" in request.arguments or "groupBy" in request.arguments:
+        return False
+    return not (request.offset and request.embeds)  # the objects before the page would cost another embedding
 
 
 def _all_match(request: ClassRequest, rows: Rows, texts: Sequence[TextCondition]) -> bool:
@@ -191,31 +220,13 @@ def _has_right_start(page: ClassRequest, texts: Sequence[TextCondition]) -> Gene
     return _all_match(before, (yield before), texts)
 
 
-def has_no_other_texts(server: LookUps, text: TextCondition, where: JsonObject) -> StageFlow[bool]:
-    """Return True if the matches of `where` have no text that fits a condition only by its words. It is one request."""
-    name, operator = text.path[-1], text.clause["operator"]
-    stored = yield from server.distinct(name, where)
-    if stored is None:
-        return False
-    if text.definition["tokenization"] not in TOKENIZERS:
-        return stored <= text.values and operator != "ContainsAll"
-    words_in = Analyzer.of(text.definition).tokens
-    words = [word for value in text.values for word in {*words_in(value)}]
-    if operator == "ContainsAll" and len({*words}) < len(words):  # one item can then stand in for another
-        return False
-    # The other items of a list are among the texts too.
-    return {*words}.isdisjoint(word for each in stored - text.values for word in words_in(each))
-
-
 def _all_matches(server: LookUps, selection: Sequence[str], where: JsonObject | None) -> StageFlow[Rows]:
     """Return all matches with their uuids. Raises `NoAnswerError` if one request can't list them."""
     number = yield from server.count(where)
     if number < MOST_RESULTS:
-        date = None
-        if server.connection.apis.local_time is not None:  # local mode warns if a query leaves out this date
-            date = expiry_property((yield from server.recent_class(server.class_name)))
-        fields = " ".join(filter(None, [*selection, date, UUID]))
-        rows, limit = yield from server.first_rows(fields, where=where and combined("Or", where, by_uuids(())))
+        # Expired objects leave a page short, so only the count shows that the page had room for all matches.
+        selected = with_expiry_and_uuid(server, selection)
+        rows, limit = yield from server.first_rows(selected, where=where and read_whole(where))
         if max(number, len(rows)) < limit:
             return rows
     raise NoAnswerError(f"{number:,} objects would have to be read")
@@ -233,19 +244,20 @@ def _shows_other_text(request: ClassRequest, rows: Rows) -> bool:
     """Return True if a row lacks the text that the filter requires of it."""
     if request.kind != "Get" or "groupBy" in request.arguments:
         return False
-    for clause in whole_clauses(combined("And", *(each for each in required_filters(request.where) if "path" in each))):
+    for clause in required_filters(request.where):
         key = request.key_of(property_of(clause) or "")
-        if key and clause["operator"] in POSITIVE_OPERATORS:
+        if key and clause["operator"] in POSITIVE_OPERATORS and isinstance(first_text(clause), WholeField):
             values = {*listed(clause["valueText"])}
             if any(values.isdisjoint(listed(row.get(key))) for row in rows):
                 return True
     return False
 
 
-def _refusal(request: ClassRequest, text: TextCondition, cause: str) -> QueryValueError:
-    name = ".".join(text.path)
-    job = ", or pass exact=True" if request.kind == "Write" else ""
+def _refusal(request: ClassRequest, texts: Sequence[TextCondition], cause: str) -> QueryValueError:
+    names = " and ".join(dict.fromkeys(".".join(text.path) for text in texts))
+    without_limit = "pass exact=True" if request.kind == "Write" else "read the matches with data_object.iterate"
     return QueryValueError(
-        f"{request.class_name}: {name} can't be compared as a whole value, because the server splits it into words, and "
-        f'{cause.rstrip(".")}. Give the property "tokenization": "field"{job}. To match words, use has_words.'
+        f"{request.class_name}: {names} can't be compared as a whole value, because the server splits it into words, "
+        f'and {cause.rstrip(".")}. Give the property "tokenization": "field", or {without_limit}. To match words, use '
+        "has_words."
     )
