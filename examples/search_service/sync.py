@@ -126,7 +126,7 @@ async def sync(client: AsyncTenantClient, path: Path) -> Changes:
         if updated.failed:
             raise BatchError(updated.failed)
     if missing:
-        # Without exact=True, the server compares words, and "a.pdf" also matches "b.pdf".
+        # exact=True lifts the limit of 10,000 notes whose sources share words with the missing ones.
         deleted = await client.batch.delete_objects(Note, Note.source.contains_any(missing), exact=True, all=True)
         if deleted["results"]["failed"]:
             raise RuntimeError(f"{deleted['results']['failed']} notes were not deleted")
