@@ -77,7 +77,7 @@ def test_the_texts_of_a_suffix_are_read_in_one_page_and_without_the_star():
 
     assert client.batch.delete_objects("File", on_source("Like", "*.pdf"), dry_run=True)["results"]["matches"] == 1100
 
-    _sample, page = (request.content for request, _ in exchanges if request.target == "/v1/graphql")
+    _sample, _count, page = (request.content for request, _ in exchanges if request.target == "/v1/graphql")
     assert b"pdf" in page
     assert b"*" not in page
 
