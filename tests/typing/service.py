@@ -25,8 +25,8 @@ MARKED = "strict_results.py"
 MODULES = ("strict_plain", "strict_names", "strict_odd", "loose_names", "required_loose")
 """The generated modules without a stub, which checkers read too."""
 
-NEED_STRICT = set(list(WRONG)[:21])
-"""The first 17 mistakes read what was not selected, and the next 4 compare words."""
+NEED_STRICT = set(list(WRONG)[:17])
+"""The first 17 mistakes read what was not selected."""
 LOOK_LIKE_RIGHT_CODE = {
     "additional field",
     "property of a keyword search",
@@ -35,7 +35,7 @@ LOOK_LIKE_RIGHT_CODE = {
 }
 """No type distinguishes these from GraphQL text in a list, a boost such as "subject^1.5", or a nested path."""
 MISSED = {"loose": NEED_STRICT | LOOK_LIKE_RIGHT_CODE, "strict": set[str]()}
-IN_STRINGS_AND_DICTS = set(list(WRONG)[21:37])
+IN_STRINGS_AND_DICTS = set(list(WRONG)[17:33])
 """These 16 mistakes are in a string, a dict, or the argument of `with_additional`."""
 UNSELECTED = set(list(WRONG)[:17]) - {
     "reference of the default selection",
@@ -53,7 +53,7 @@ REFUSED = {
     "loose": set[str](),
     "strict": {"selection that grows", "clause as a statement"},
 }
-CAUSES = {"unselected property": "Ticket.body", "equality of a file name": "UseHasWordsOrFieldTokenization"}
+CAUSES = {"unselected property": "Ticket.body"}
 
 START = """\
 import json

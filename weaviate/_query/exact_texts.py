@@ -223,12 +223,15 @@ def _is_comparable(text: TextCondition) -> bool:
     return text.is_split and text.definition.get("tokenization") in TOKENIZERS and not is_list(_value(text.clause))
 
 
-def typed_texts(where: JsonObject, class_name: str, classes: Mapping[str, JsonObject]) -> list[TextCondition]:
-    """Return the conditions of typed classes that the server would compare by words, although they mean whole values.
+def typed_texts(
+    where: JsonObject, class_name: str, classes: Mapping[str, JsonObject], release: Release
+) -> list[TextCondition]:
+    """Return the conditions of typed classes whose text the server would split into words, or drop as a stop word.
 
     Raises `QueryValueError` if one is on a text in a nested object.
     """
-    texts = [text for text in text_conditions(whole_clauses(where), class_name, classes) if text.is_split]
+    found = text_conditions(whole_clauses(where), class_name, classes)
+    texts = [text for text in found if text.is_split or any(value.strip() for value in text.wordless(release))]
     for text in texts:
         if text.is_nested:
             raise QueryValueError(

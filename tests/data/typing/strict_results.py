@@ -164,13 +164,13 @@ def properties_in_variables(client: Client, key: str) -> None:
 
 def words(client: Client) -> None:
     query, key, words = client.query.get(Ticket), Ticket.status == "open", Ticket.subject == "a"
-    query.with_where(Ticket.subject != "a")  # mistake
-    query.and_where(words | key)  # mistake
-    query.with_where(~(key & words))  # mistake
-    query.with_where(all_of([key, words, None]))  # mistake
-    query.with_where(any_of([words, key]))  # mistake
-    query.with_where(Ticket.meta.browser == "a")  # mistake
-    client.batch.delete_objects(Ticket, words)  # mistake
+    query.with_where(Ticket.subject != "a")
+    query.and_where(words | key)
+    query.with_where(~(key & words))
+    query.with_where(all_of([key, words, None]))
+    query.with_where(any_of([words, key]))
+    query.with_where(Ticket.meta.browser == "a")
+    client.batch.delete_objects(Ticket, words)
     query.with_where(any_of([key, ~key, Ticket.meta.channel == "a", Ticket.tags.has_words("a")]))
     query.with_where(reduce(lambda first, second: first & second, [key, key]))
 
@@ -182,15 +182,15 @@ def whole_values(client: Client, typed: TypedClient, aclient: AsyncClient, is_ex
     next(client.data_object.iterate(Ticket, where=words, exact=True, properties=[Ticket.body])).body
     aclient.data_object.export(Ticket, where=words, exact=True)
     client.batch.delete_objects(Ticket, Ticket.status == "open", exact=is_exact)
-    client.batch.delete_objects(Ticket, words, exact=is_exact)  # mistake
+    client.batch.delete_objects(Ticket, words, exact=is_exact)
     client.batch.delete_objects(Comment, words, exact=True)  # mistake
-    client.data_object.iterate(Ticket, where=words)  # mistake
+    client.data_object.iterate(Ticket, where=words)
     typed.batch.delete_objects(Article, title, exact=True)
     typed.batch.update_objects(Article, {"wordCount": 1}, where=title, exact=True)
     next(typed.data_object.iterate(Article, where=title, exact=True, properties=[Article.title])).title
     typed.data_object.export(Article, where=title, exact=True)
     typed.data_object.iterate("Article", properties=["title"], exact=is_exact)
-    typed.batch.delete_objects(Article, title)  # mistake
+    typed.batch.delete_objects(Article, title)
     typed.data_object.iterate(Article, properties=[Author.name])  # mistake
     typed.data_object.iterate("Article", properties=["titel"])  # mistake
 

@@ -8,7 +8,10 @@ from tests.support.definitions import prop
 from tests.support.expiring_classes import typed
 from weaviate.exceptions import QueryValueError
 
-pytestmark = pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")
+pytestmark = [
+    pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms"),
+    pytest.mark.filterwarnings("ignore:Weaviate can count a few old versions"),  # for `!=` on 1.30
+]
 STATUSES = ["Not Verified", "verified", "Verified by staff", "Pending", "Verified"]
 VERIFIED = [4, 9, 14, 19]
 
@@ -88,6 +91,13 @@ def test_a_stop_word_is_a_value_and_a_shared_word_is_no_equality(client, filled)
 
     assert matches(client, model, model.value.contains_any(["A", "B"])) == [0, 1]
     assert matches(client, model, model.value != "report.pdf") == [0, 1, 3]
+
+
+def test_a_stop_word_in_a_field_is_a_value_also_on_old_servers(client, filled):
+    model = filled(["a", "b", "c"], tokenization="field")
+
+    assert matches(client, model, model.value == "a") == [0]
+    assert matches(client, model, model.value.contains_any(["a", "b"])) == [0, 1]
 
 
 def test_the_items_of_a_list_are_whole_values(client, filled):

@@ -102,7 +102,7 @@ def test_an_exact_deletion_answers_as_a_plain_one(client, files):
 
     for each in plain, preview:
         each["results"]["objects"].sort(key=lambda item: item["id"])
-    assert preview == plain | {"match": {"class": files, "where": where}}
+    assert preview == plain | {"match": {"class": files, "where": where | {"operands": None}}}
     assert answer["results"] == plain["results"] | {"successful": 2, "objects": None}
     assert (answer["dryRun"], numbers(client, files)) == (False, [1, 2])
 

@@ -92,16 +92,17 @@ class WholeTexts(Workaround):
     def _split_texts(self, request: ClassRequest, *, trusts_field: bool) -> StageFlow[list[TextCondition]]:
         """Return the typed conditions that the server would compare by words.
 
-        With `trusts_field`, a declared "field" needs no lookup, unless the client has once seen another tokenization.
+        With `trusts_field`, a declared "field" needs no lookup, unless the client has once seen another tokenization,
+        or an old server may take the value for a stop word.
         """
         classes: dict[str, JsonObject] = {}
         for clause in whole_clauses(request.where):
             name = owner_of(clause, request.class_name)
             classes.setdefault(name, self.server.last_seen_class(name))
             is_trusted = trusts_field and isinstance(first_text(clause), WholeField)
-            if not is_trusted or typed_texts(clause, request.class_name, classes):
+            if not is_trusted or typed_texts(clause, request.class_name, classes, self.server.release):
                 classes[name] = yield from self.server.recent_class(name)
-        return typed_texts(request.where, request.class_name, classes)
+        return typed_texts(request.where, request.class_name, classes, self.server.release)
 
     def _narrows_words(self, request: ClassRequest, texts: Sequence[TextCondition]) -> bool:
         """Return True if the right matches are those of the server's matches that have all the whole texts."""
