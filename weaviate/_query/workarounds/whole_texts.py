@@ -125,9 +125,9 @@ class WholeTexts(Workaround):
         if may_be_few and self._narrows_words(request, texts):
             # The filter can usually stay as it is, and then also finds the uuids that were written in mixed case.
             selection = [text.path[0] for text in texts]
-            rows, may_be_few = yield from rows_with_texts(self.server, selection, request.where)
-            if may_be_few and all(text.matches(row) for row in rows for text in texts):
-                return request.with_checked(uuids_of(rows))
+            sample, may_be_few = yield from rows_with_texts(self.server, selection, request.where)
+            if may_be_few and all(text.matches(row) for row in sample for text in texts):
+                return request.with_checked(uuids_of(sample))
         replacements: list[tuple[JsonObject, JsonObject]] = []
         is_provisional = request.is_provisional
         for text in texts:
