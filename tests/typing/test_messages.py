@@ -75,9 +75,9 @@ def test_the_message_for_an_everyday_mistake_says_the_fix(checker: str, tmp_path
 
 
 def test_ty_checks_a_comparison_with_a_value_of_any_type(tmp_path: Path) -> None:
-    right = "query.with_where(Article.slug == anything)"
-    mistakes = {"query.with_where(Article.title == anything)", "query.with_where(Author.born != anything)"}
+    right = ["query.with_where(Article.slug == anything)", "query.with_where(Article.title == anything)"]
+    mistakes = {"query.with_where(Author.name == anything)", "query.with_where(Author.born != anything)"}
 
-    errors = errors_by_line("ty", tmp_path, [right, *mistakes])
+    errors = errors_by_line("ty", tmp_path, [*right, *mistakes])
 
     assert errors.keys() == mistakes
