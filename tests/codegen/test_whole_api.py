@@ -190,8 +190,8 @@ def test_a_new_operation_has_the_summary_of_the_server(client):
         ("sample", {"shares": {"a": 0.5}, "token": "AAE="}, {"sample": {"shares": {"a": 0.5}, "token": "AAE="}}),
         (
             "boost",
-            {"conditions": [{"filter": TITLE}], "seed": 7},
-            {"boost": {"conditions": [{"filter": TITLE_MESSAGE}], "seed": 7}},
+            {"conditions": [{"filter": TITLE}], "depth": 50, "seed": 7},
+            {"boost": {"conditions": [{"filter": TITLE_MESSAGE}], "depth": 50, "seed": 7}},
         ),
     ],
 )

@@ -28,7 +28,33 @@ def import_rows(client, name):
         client.batch.import_objects(ROWS, name, tenant=tenant)
 
 
-@pytest.mark.parametrize("version", servers.VERSIONS)
+def add_block(client, tenant):
+    with client.batch as batch:
+        for row in ROWS:
+            batch.add_data_object({"number": row["number"]}, "Block", row["id"], row["vector"], tenant=tenant)
+
+
+def crash(server):
+    server.database.process.kill()
+    server.database.process.wait()
+    server.database.ensure_running()
+
+
+def tenant_with_a_lost_block(server):
+    """Crash after a block for each tenant, until one loses vectors. Now and then, the server flushes by itself."""
+    for tenant in TENANTS:
+        with weaviate.Client(server.url) as client:
+            add_block(client, tenant)
+        crash(server)
+        with weaviate.Client(server.url) as client:
+            if missed_by_search(client, "Block", tenant):
+                return tenant
+    pytest.fail("no crash has lost a vector, so this test proves nothing")
+
+
+@pytest.mark.parametrize(
+    "version", [pytest.param(version, marks=pytest.mark.starts_server(version)) for version in servers.VERSIONS]
+)
 def test_imports_copies_and_migrations_survive_a_crash_and_a_block_needs_a_repair(version, tmp_path):
     server = servers.start(version, tmp_path / "data")
     try:
@@ -40,20 +66,14 @@ def test_imports_copies_and_migrations_survive_a_crash_and_a_block_needs_a_repai
             import_rows(source, "Copied")
             assert main(["copy", "--from", str(tmp_path / "source.db"), "--to", server.url]) == 0
             create(client, "Block")
-            with client.batch as batch:
-                for row in ROWS:
-                    batch.add_data_object({"number": row["number"]}, "Block", row["id"], row["vector"], tenant="anna")
 
-        server.database.process.kill()
-        server.database.process.wait()
-        server.database.ensure_running()
+        damaged = tenant_with_a_lost_block(server)
 
         with weaviate.Client(server.url) as client:
             for name in "Imported", "Moved", "Refilled", "Copied":
                 for tenant in TENANTS:
                     assert_searchable(client, name, tenant)
-            assert missed_by_search(client, "Block", "anna")
-            client.schema.repair_index("Block", tenant="anna")
-            assert_searchable(client, "Block", "anna")
+            client.schema.repair_index("Block", tenant=damaged)
+            assert_searchable(client, "Block", damaged)
     finally:
         server.database.stop()

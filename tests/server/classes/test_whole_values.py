@@ -148,6 +148,22 @@ def test_a_typed_pattern_is_refused_in_a_write_that_it_would_widen(client, fille
     assert client.query.get(model).count() == 2
 
 
+@pytest.mark.same_on_all_versions
+def test_other_texts_have_no_part_in_the_scores_of_a_hybrid_search(client, make_class):
+    properties = [prop("n", "int"), prop("state", "text"), prop("body", "text")]
+    name = make_class(*properties)
+    model = typed({"class": name, "properties": properties})
+    rows = [{"n": n, "state": "Active", "body": "sea" + " pad" * n} for n in range(6)]
+    rows.append({"n": 6, "state": "Not active", "body": "sea" + " pad" * 50})
+    client.batch.import_objects(rows, name, vector=[[1, row["n"] ** 2 / 10] for row in rows])
+
+    def scores(where):
+        query = client.query.get(model).with_where(where).with_hybrid("sea", vector=[1, 0]).with_limit(3)
+        return [hit.additional.score for hit in query.with_additional(model.additional.score).do()]
+
+    assert scores(model.state == "Active") == pytest.approx(scores(model.n < 6))
+
+
 @pytest.mark.stress
 @pytest.mark.same_on_all_versions
 def test_more_matches_than_one_request_lists_are_refused_only_beside_another_text(client, make_class):
@@ -165,4 +181,7 @@ def test_more_matches_than_one_request_lists_are_refused_only_beside_another_tex
     client.data_object.create(model(state="Not active"))
     with pytest.raises(QueryValueError, match=r'10,051 objects .* "tokenization": "field", .* use has_words'):
         active.count()
+    for text in "", "Will":  # the server rejects a filter without words
+        with pytest.raises(QueryValueError, match='"tokenization": "field"'):
+            client.query.get(model).with_where(model.state == text).do()
     assert client.batch.delete_objects(model, model.path.like("*.txt"))["results"]["successful"] == 10_050

@@ -46,8 +46,6 @@ def announced_faults(draft):
 
 def allowed_warnings(draft):
     """Yield words of the other warnings that a query may give. They excuse no wrong result."""
-    if draft.has("with_where") and draft.has("and_where"):
-        yield "with_where"
     if draft.has("with_hybrid") and draft.group and draft.limit and not (draft.depth or draft.object_limit):
         yield "aggregates only the best 100 results"  # a part of the groups does not show the total
     if draft.filters and draft.limit and not (draft.searches or draft.has("with_offset", "with_sort")):

@@ -151,6 +151,9 @@ class Draft:
     # Filters
 
     def with_where(self):
+        if self.filters:  # a query that has a filter refuses with_where
+            self.and_where()
+            return
         where = self.draw.choice(all_filters(self.draw, self.shelf))
         self.filters = [where]
         self._add("with_where", where.typed, plain=[where.typed.content])

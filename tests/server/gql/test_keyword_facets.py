@@ -77,7 +77,7 @@ def test_operators_that_need_all_words(client, name):
         (lambda query: query.with_bm25("sea", ["year"]), "year"),
         (lambda query: query.with_bm25(""), "bm25.query is empty"),
         (lambda query: query.with_bm25("sea").with_object_limit(3), "leave objectLimit out"),
-        (lambda query: query.with_bm25("sea").with_near_vector([1]), "leave nearVector out"),
+        (lambda query: query.with_bm25("sea").with_near_vector([1]), "runs only one search"),
         (
             lambda query: query.with_bm25("sea", search_operator={"operator": "Or", "minimumOrTokensMatch": 2}),
             "minimumOrTokensMatch is 2",

@@ -54,8 +54,8 @@ def test_deleting_sends_the_request_of_v3():
             {"operator": "ContainsAny", "valueIntArray": [1, 2]},
         ),
         (
-            {"operator": "ContainsNone", "valueDate": "2024-01-01T00:00:00Z"},
-            {"operator": "ContainsNone", "valueDateArray": ["2024-01-01T00:00:00Z"]},
+            {"operator": "ContainsAny", "valueDate": "2024-01-01T00:00:00Z"},
+            {"operator": "ContainsAny", "valueDateArray": ["2024-01-01T00:00:00Z"]},
         ),
     ],
 )

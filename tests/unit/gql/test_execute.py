@@ -126,7 +126,7 @@ class TestValidation:
             (lambda query: titles(query).with_sort({"path": ["key"]}), "don't sort by uuids or references"),
             (lambda query: titles(query).with_bm25("x", ["title^2", "tag"]), "bm25.properties: .* no property tag"),
             (lambda query: titles(query).with_hybrid("x", properties=["tag"]), "hybrid.properties: .* no property tag"),
-            (lambda query: titles(query).with_group_by(["tag"], 1, 1), "groupBy: .* no property tag"),
+            (lambda query: titles(query).with_bm25("x").with_group_by(["tag"], 1, 1), "groupBy: .* no property tag"),
             (lambda query: query.aggregate("Article").with_meta_count().with_group_by_filter(["tag"]), "property tag"),
         ],
     )

@@ -109,10 +109,8 @@ def test_schema_validation_accepts_a_depth_and_still_checks_the_search():
     ("name", "add"),
     [
         ("after", lambda query: query.with_after(uid(1))),
-        ("bm25", lambda query: query.with_bm25("desk")),
         ("groupBy", lambda query: query.with_group_by(["status"], 2, 2)),
         ("mmr", lambda query: query.with_mmr(3)),
-        ("nearVector", lambda query: query.with_near_vector([1.0, 0.0])),
         ("sort", lambda query: query.with_sort({"path": ["n"], "order": "asc"})),
     ],
 )
@@ -121,6 +119,15 @@ def test_clauses_that_do_not_fit_a_depth_raise_before_anything_is_sent(name, add
 
     with pytest.raises(QueryValueError, match=f"depth can't be combined with {name}: "):
         add(tickets(client, depth=500)).do()
+    assert server.requests == []
+
+
+@pytest.mark.parametrize(("method", "value"), [("with_bm25", "desk"), ("with_near_vector", [1.0, 0.0])])
+def test_a_second_search_beside_a_depth_raises_before_anything_is_sent(method, value):
+    client, server = client_of(definition=HIDDEN_CLASS)
+
+    with pytest.raises(QueryValueError, match="the server runs only one search"):
+        getattr(tickets(client, depth=500), method)(value).do()
     assert server.requests == []
 
 

@@ -213,6 +213,15 @@ def test_a_key_that_may_only_delete_does_so_by_a_declared_field_and_not_by_words
     assert server.states() == ["Not done"]
 
 
+def test_a_refusal_for_lack_of_a_permission_asks_for_that_permission():
+    server = Jobs(["Done", "Not done"])
+    forbidden = answer(403, {"error": [{"message": "rbac: authorization, forbidden action: user 'app'"}]})
+    server.answers = {"/v1/schema/Job": forbidden, "/v1/graphql": forbidden}
+
+    with pytest.raises(QueryValueError, match="or let the key read the class and its data"):
+        server.client(query_api="graphql").batch.delete_objects(Job, Job.state == "Done")
+
+
 def test_equality_on_a_nested_text_needs_the_tokenization_field():
     nested = [prop("mail", "text"), prop("code", "text", tokenization="field")]
     definition = {"class": "Ticket", "properties": [prop("meta", "object", nestedProperties=nested)]}

@@ -15,6 +15,7 @@ from weaviate._query.conditions import (
     is_name,
     listed,
     narrowed,
+    no_object,
     property_of,
     read_whole,
     replaced,
@@ -30,6 +31,7 @@ from weaviate._query.stored_texts import (
     with_expiry_and_uuid,
 )
 from weaviate._query.workaround import Workaround, rows_of
+from weaviate._server.error_texts import is_forbidden
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.where import METADATA
 from weaviate.search.fields import EnumName
@@ -45,6 +47,9 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _POSITIVE_FORMS = {"ContainsNone": EnumName("ContainsAny"), "NotEqual": EnumName("Equal")}
+
+_RELATIVE_RANKINGS = frozenset({"boost", "hybrid", "mmr"})
+"""The arguments with which the order of the rows also depends on the candidates that are not returned."""
 
 
 class WholeTexts(Workaround):
@@ -85,7 +90,8 @@ class WholeTexts(Workaround):
             right = yield from self._right_request(request, texts)
         except NoAnswerError as error:
             if request.kind != "Write":
-                yield from rows_of(request)  # a missing class or tenant gets the usual error
+                # A missing class or tenant gets the usual error. The server would also reject a filter of stop words.
+                yield from rows_of(request.changed(where=no_object()))
             raise _refusal(request, texts, str(error)) from None
         return (yield from rows_of(right))
 
@@ -204,6 +210,8 @@ def _is_plain_query(request: ClassRequest) -> bool:
     """Return True for a query whose rows show all that its filter has decided, and that calls no model on them."""
     if request.kind != "Get" or request.calls_models or "group" in request.arguments or "groupBy" in request.arguments:
         return False
+    if not _RELATIVE_RANKINGS.isdisjoint(request.arguments):
+        return False
     return not (request.offset and request.embeds)  # the objects before the page would cost another embedding
 
 
@@ -256,9 +264,12 @@ def _shows_other_text(request: ClassRequest, rows: Rows) -> bool:
 
 def _refusal(request: ClassRequest, texts: Sequence[TextCondition], cause: str) -> QueryValueError:
     names = " and ".join(dict.fromkeys(".".join(text.path) for text in texts))
-    without_limit = "pass exact=True" if request.kind == "Write" else "read the matches with data_object.iterate"
+    if is_forbidden(cause):
+        way_out = "let the key read the class and its data"
+    else:
+        way_out = "pass exact=True" if request.kind == "Write" else "read the matches with data_object.iterate"
     return QueryValueError(
         f"{request.class_name}: {names} can't be compared as a whole value, because the server splits it into words, "
-        f'and {cause.rstrip(".")}. Give the property "tokenization": "field", or {without_limit}. To match words, use '
+        f'and {cause.rstrip(".")}. Give the property "tokenization": "field", or {way_out}. To match words, use '
         "has_words."
     )

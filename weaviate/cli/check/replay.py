@@ -336,7 +336,8 @@ class Replay:
             failure = None
         except _ERRORS as error:
             failure = error
-        holes = range(min(first.holes, _MOST_HOLES))
+        is_unknown_key = "has no key" in str(failure)  # only None would get past it, and then has no effect either
+        holes = range(0 if is_unknown_key else min(first.holes, _MOST_HOLES))
         for omitted in (each for size in holes for each in combinations(holes, size + 1)):
             try:
                 result = self._attempt(method, step, StandIns(self._numbers, omitted))
