@@ -17,7 +17,7 @@ SCHEMA = {
         # The frameworks allow any text as an id. So the id is a property, and the uuid is derived from it.
         {"name": "document_id", "dataType": ["text"], "indexFilterable": False, "indexSearchable": False},
         {"name": "text", "dataType": ["text"]},
-        # Reads use this copy of the metadata. Filters use the properties that _metadata.py creates.
+        # Reads and filters use this copy of the metadata. The properties that _metadata.py creates narrow filters.
         {"name": "metadata_json", "dataType": ["text"], "indexFilterable": False, "indexSearchable": False},
         # The keys whose value is not None, because _metadata.py has no filter for a missing key.
         {"name": "metadata_keys", "dataType": ["text[]"], "tokenization": "field", "indexSearchable": False},

@@ -28,6 +28,17 @@ def test_llama_index_reads_what_langchain_wrote(client, class_name):
     assert (node.node_id, node.text, node.metadata) == ("a", "eels", {"page": 3})
 
 
+def test_haystack_sees_the_blank_values_that_llama_index_wrote(place, class_name):
+    store = haystack.TypedDocumentStore(class_name=class_name, **place)
+    nodes = [TextNode(id_="blank", metadata={"author": ""}, embedding=EAST), TextNode(id_="none", embedding=EAST)]
+    llama_index.TypedVectorStore(store.client, class_name).add(nodes)
+
+    store.delete_by_filter({"field": "meta.author", "operator": "==", "value": None})
+
+    assert [each.id for each in store.filter_documents()] == ["blank"]
+    store.close()
+
+
 # Tenants
 
 

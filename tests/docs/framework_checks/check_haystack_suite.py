@@ -8,8 +8,6 @@ from haystack import Document
 from haystack.testing import document_store as blocking
 from haystack.testing import document_store_async as awaited
 
-ONE_TYPE = pytest.mark.xfail(reason="a property of Weaviate has one data type", raises=AssertionError)
-
 
 def comparable(documents):
     """Ignore the order, and compare vectors as the 32-bit floats that the server stores."""
@@ -44,10 +42,6 @@ class TestBlocking(
 
         assert [each.content for each in document_store.filter_documents()] == ["new"]
 
-    @ONE_TYPE
-    def test_get_metadata_field_unique_values_distinct_types(self, document_store):
-        super().test_get_metadata_field_unique_values_distinct_types(document_store)
-
 
 class TestAsyncio(
     Setup,
@@ -69,7 +63,3 @@ class TestAsyncio(
         assert await document_store.write_documents_async([Document(id="1", content="new")]) == 1
 
         assert [each.content for each in await document_store.filter_documents_async()] == ["new"]
-
-    @ONE_TYPE
-    async def test_get_metadata_field_unique_values_distinct_types_async(self, document_store):
-        await super().test_get_metadata_field_unique_values_distinct_types_async(document_store)
