@@ -130,7 +130,8 @@ class Translator:
             case HasLabel(key, labels):
                 return self._has_label(key, labels)
             case HasKey(key, is_filled):
-                sure = self._property(key).has_value() if is_filled else self._has_key(key)
+                needs_value = is_filled or key in STOPWORDS["en"]
+                sure = self._property(key).has_value() if needs_value else self._has_key(key)
                 return Bounds(self._has_key(key, NODE_TYPE), sure, is_loose=True)
             case Compare():
                 return self._compare(filter)
@@ -251,11 +252,13 @@ class _Property:
         return self.is_one_of([True, False]) if self.kind else False
 
     def is_one_of(self, values: Iterable[Any]) -> Where:
+        """Return the documents with these values. For a stop word such as "to", that includes similar texts."""
         distinct = set(values)
-        # Weaviate 1.30 ignores a stop word such as "to", except in a pattern.
+        # Weaviate 1.30 ignores a stop word, also with the tokenization "field", unless it has a wildcard.
         stop_words = distinct.intersection(STOPWORDS["en"])
         others = sorted(distinct - stop_words)
-        return either(self._condition("ContainsAny", others) if others else False, self.is_like(*sorted(stop_words)))
+        patterns = [f"{word[:-1]}?" for word in sorted(stop_words)]
+        return either(self._condition("ContainsAny", others) if others else False, self.is_like(*patterns))
 
     def is_like(self, *patterns: str) -> Where:
         return either(*(self._condition("Like", pattern) for pattern in patterns))

@@ -141,6 +141,16 @@ def matches(filter: Filter, document_id: str, metadata: Mapping[Any, Any]) -> bo
             return any(_passes(value, filter) for value in values_of(metadata, key))
 
 
+def compared_keys(filter: Filter) -> frozenset[str]:
+    match filter:
+        case And(parts) | Or(parts):
+            return frozenset(key for part in parts for key in compared_keys(part))
+        case Not(part):
+            return compared_keys(part)
+        case _:
+            return frozenset([filter.key] if isinstance(filter, Compare) else [])
+
+
 def values_of(metadata: Mapping[Any, Any], key: object) -> list[Any]:
     """Return a key's value, unless it is None. A key that is no text counts as its text, so there can be two."""
     name = key if isinstance(key, str) else str(key)
@@ -169,12 +179,19 @@ def _passes(value: Any, filter: Compare) -> bool:
         case "==":
             if any(each in wanted for each in [value, *items]):
                 return True
-        case _ if _is_list(value):  # nothing shows that the property of a list lacks such an item
-            items = [item for item in items if item not in (math.inf, -math.inf)]
-        case _ if filter.read_time and isinstance(value, str) and isinstance(wanted[0], date):
-            items = [as_time(value) or filter.read_time(value)]
+        case _:
+            items = _in_a_range(value, filter)
     pairs = (_comparable(item, each, filter) for item in items for each in wanted)
     return any(RANGES.get(filter.operator, eq)(*pair) for pair in pairs if pair)
+
+
+def _in_a_range(value: Any, filter: Compare) -> list[Any]:
+    """Return the items of a value that a range compares."""
+    if _is_list(value):  # nothing on the server shows that a list has an infinite item
+        return [item for item in value if item not in (math.inf, -math.inf)]
+    if filter.read_time and isinstance(value, str) and isinstance(filter.values[0], date):
+        return [as_time(value) or filter.read_time(value)]
+    return [value]
 
 
 def _comparable(item: Any, wanted: Any, filter: Compare) -> tuple[Any, Any] | None:

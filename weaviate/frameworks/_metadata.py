@@ -52,12 +52,18 @@ class Metadata:
         self._model = model
         self._warn = warn
         self._properties: dict[str, Mapping[str, Any]] = {}
+        self._names: dict[str, str] = {}
         self._vectorizers: set[str] = set()
         self._read_class()
 
     def name(self, key: str) -> str:
         """Return the name of a key's property. Sends no request."""
         key = _text(key)
+        if key not in self._names:
+            self._names[key] = self._new_name(key)
+        return self._names[key]
+
+    def _new_name(self, key: str) -> str:
         if PLAIN_KEY.fullmatch(key) and not key.endswith(RESERVED_ENDINGS):
             with suppress(ValueError):  # raised for a reserved name, and for a declared property
                 with_extra_properties(self._model(), {key: None})

@@ -148,6 +148,17 @@ def test_a_search_by_a_key_with_one_type_takes_one_request(local, values, operat
     assert len(local.requests) - before == 3
 
 
+def test_the_second_search_by_a_mixed_key_takes_one_request_too(local):
+    records = Records(local.client(), "Notes")
+    records.write(in_a_row([1, "iv"] * 50))
+    first = records.vector_search(EAST, compare("page", "<", [5]), 3)
+    before = len(local.requests)
+
+    assert records.vector_search(EAST, compare("page", "<", [5]), 3) == first
+    assert [record.id for record, _ in first] == ["00000", "00002", "00004"]
+    assert len(local.requests) - before == 1
+
+
 def test_a_delete_spares_a_document_that_got_another_value_after_it_was_read(local, monkeypatch):
     client = local.client()
     records = Records(client, "Notes")
@@ -165,11 +176,12 @@ def test_a_delete_spares_a_document_that_got_another_value_after_it_was_read(loc
     assert ids(records.find(EVERYTHING)) == ["new", "published"]
 
 
-def test_a_delete_after_a_key_got_another_type_in_a_new_class_removes_nothing_wrong(client, class_name):
-    stale = Records(client, class_name)
+def test_a_delete_reads_the_type_that_a_key_has_in_a_recreated_class(local):
+    client = local.client()
+    stale = Records(client, "Notes")
     stale.write([Record("a", None, {"page": "iv"})])
-    client.schema.delete_class(class_name)
-    Records(client, class_name).write([Record("b", None, {"page": 3}), Record("c", None, {"page": 4})])
+    client.schema.delete_class("Notes")
+    Records(client, "Notes").write([Record("b", None, {"page": 3}), Record("c", None, {"page": 4})])
 
     stale.delete(Not(compare("page", "==", [3])))
 
