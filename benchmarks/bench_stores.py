@@ -58,10 +58,10 @@ def measure_framework(
         running.callback(database.stop)
         database.start()
         client = running.enter_context(weaviate.Client(database.url))
-        arguments = [framework, str(count), database.url, str(grpc_port), installed("frameworks")]
+        arguments: list[str | Path] = [framework, str(count), database.url, str(grpc_port), installed("frameworks")]
         stores: dict[str, Worker] = {}
         for name, python in pythons.items():
-            command = [python, "-I", ROOT / "benchmarks" / "store_client.py", name, *arguments]
+            command: list[str | Path] = [python, "-I", ROOT / "benchmarks" / "store_client.py", name, *arguments]
             stores[name] = running.enter_context(Worker(command))
             stores[name].run(Work(OPEN, 1))
             make_index_cheap(client, CLASS + name.title())

@@ -27,7 +27,7 @@ FILTERS = [
     ({"page": 3}, [0]),
     ({"page": {"GreaterThan": 5}}, [2]),
     ({"Content-Type": "text/html", "id": 7, "text": "other"}, [1]),
-    ({"modDate": "D:20240615", "moddate": "June"}, [0]),
+    ({"modDate": "D:20240615"}, [0]),
     ({"tags": "2013", "date": "2025-01-02", "source": "docs/sea.md"}, [2]),
     ({"sent": "2025-01-02T01:04:00Z"}, [4]),
     ({"": "no key"}, [5]),
@@ -55,7 +55,8 @@ def test_langchain_reads_filters_and_replaces_what_the_other_version_wrote(clien
 
     found = [(each.id, each.page_content, each.metadata) for each in store.get_by_ids(IDS)]
     assert repr(found) == repr(list(zip(IDS, TEXTS, METADATA, strict=True)))
-    for filter, positions in FILTERS:
+    june = " June " if reader is langchain else "June"  # the copy can't see white space at the ends
+    for filter, positions in [*FILTERS, ({"moddate": june}, [0])]:
         assert {each.id for each in store.similarity_search("x", 10, filter=filter)} == {IDS[at] for at in positions}
     store.add_texts(TEXTS, METADATA, ids=IDS)
     assert stored(client, class_name) == before

@@ -185,7 +185,9 @@ class Translator:
         key, operator, values = filter.key, filter.operator, filter.values
         if not values:
             return Bounds.exactly(where=False)
-        if not all(map(_leaves_a_trace, values)):
+        # White space decides where a text sorts, and a blank one is less than most.
+        compares_letters = operator in RANGES and isinstance(values[0], str) and not as_time(values[0])
+        if compares_letters or not all(map(_leaves_a_trace, values)):
             return Bounds(self._has_key(key, NODE_TYPE), is_loose=True)
         stored = self._property(key)
         found, seen = None, stored.has_value()
