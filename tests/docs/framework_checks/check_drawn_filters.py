@@ -164,6 +164,8 @@ class LangChain:
         return not is_spared and by_llama_index(*leaf, metadata)
 
     def find(self, filter):
+        if filter is None:  # without a filter, a search walks the graph, which is approximate
+            return [each.id for each in self.store.get_by_ids([str(number) for number in range(DOCUMENTS)])]
         return [each.id for each in self.store.similarity_search("x", DOCUMENTS, filter=filter)]
 
     def search(self, filter):
