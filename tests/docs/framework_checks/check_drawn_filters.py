@@ -19,7 +19,7 @@ from haystack import Document
 from haystack.errors import FilterError
 from haystack.utils.filters import document_matches_filter
 from langchain_core.embeddings import Embeddings
-from llama_index.core.schema import TextNode
+from llama_index.core.schema import NodeRelationship, RelatedNodeInfo, TextNode
 from llama_index.core.vector_stores.types import FilterOperator, MetadataFilter, MetadataFilters, VectorStoreQuery
 from llama_index.core.vector_stores.utils import build_metadata_filter_fn, node_to_metadata_dict
 from shared import URL
@@ -259,3 +259,59 @@ def test_drawn_filters_select_what_the_framework_selects(client, class_name, mon
 
     if kind is Haystack:
         framework.store.close()
+
+
+NAMES = ["a", "b", "ab", "c", "d", "e"]  # the first four can be the ids of documents
+
+
+def drawn_source_filter(draw, depth=3):
+    if depth and draw.random() < 0.6:
+        parts = [drawn_source_filter(draw, depth - 1) for _ in range(draw.randint(1, 2))]
+        return Group(draw.choice(["and", "or", "not", "not"]), parts)
+    operator = draw.choice(["==", "!=", "in", "nin", "any", "all", "text_match", ">"])
+    is_list = operator in ("in", "nin", "any", "all")
+    return Leaf("doc_id", operator, draw.sample(NAMES, draw.randint(1, 3)) if is_list else draw.choice(NAMES))
+
+
+def matches_by_source(drawn, node, stored, *, selects=True):
+    """The documented rule for a key that LlamaIndex overwrites with the id of a node's document."""
+    if isinstance(drawn, Group):
+        selects ^= drawn.operator == "not"
+        answers = [matches_by_source(each, node, stored, selects=selects) for each in drawn.parts]
+        return LlamaIndex.groups[drawn.operator](answers)
+    if drawn.operator in ("!=", "nin"):
+        return not matches_by_source(drawn._replace(operator="in"), node, stored, selects=not selects)
+    source, own = node.ref_doc_id, node.metadata.get("doc_id", node.ref_doc_id)
+    operator = {"in": "==", "any": "contains", "all": "contains"}.get(drawn.operator, drawn.operator)
+    answers = []
+    for value in drawn.value if isinstance(drawn.value, list) else [drawn.value]:
+        compared = [source if value in stored else own] if selects else [source, own]
+        answers.append(any(by_llama_index("doc_id", operator, value, {"doc_id": each}) for each in compared))
+    return all(answers) if drawn.operator == "all" else any(answers)
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_llama_index_searches_lists_and_deletes_by_one_rule_for_doc_id(client, class_name, seed):
+    draw = random.Random(seed)
+    framework = LlamaIndex(client, class_name)
+    nodes = [
+        TextNode(
+            id_=str(number),
+            metadata={"doc_id": draw.choice(NAMES)} if draw.random() < 0.7 else {},
+            embedding=vector(number),
+            relationships={NodeRelationship.SOURCE: RelatedNodeInfo(node_id=draw.choice(NAMES[:4]))},
+        )
+        for number in range(15)
+    ]
+    stored = {node.ref_doc_id for node in nodes}
+
+    for _ in range(FILTERS):
+        framework.store.add(nodes)
+        drawn = drawn_source_filter(draw)
+        expected = [node.node_id for node in nodes if matches_by_source(drawn, node, stored)]
+        filter = framework.filter(drawn)
+
+        assert sorted(framework.find(filter), key=int) == expected, drawn
+        assert framework.search(filter) == expected[:TOP], drawn
+        framework.delete(filter)
+        assert set(framework.find(None)) == {node.node_id for node in nodes} - set(expected), drawn
