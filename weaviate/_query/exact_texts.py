@@ -201,17 +201,19 @@ def is_field_range(clause: JsonObject) -> bool:
 
 
 def text_conditions(
-    clauses: Iterable[JsonObject], class_name: str, classes: Mapping[str, JsonObject]
+    clauses: Iterable[JsonObject], class_name: str, classes: Mapping[str, JsonObject], *, field_ranges: bool = False
 ) -> list[TextCondition]:
     """Return those of the `clauses` that compare texts in a way that the client can repeat.
 
-    `classes` maps class names to definitions. The properties of a class that it lacks are assumed.
+    `classes` maps class names to definitions. The properties of a class that it lacks are assumed. Ranges on the
+    tokenization "field" are left out unless `field_ranges` is True, because the server compares them as whole values.
     """
     found = [
         TextCondition(clause, classes.get(owner_of(clause, class_name), {}), frozenset(_texts(clause)))
         for clause in clauses
     ]
-    return [text for text in found if _is_comparable(text)]
+    wanted = (text for text in found if field_ranges or text.is_split or text.operator not in RANGES)
+    return [text for text in wanted if _is_comparable(text)]
 
 
 def _is_comparable(text: TextCondition) -> bool:
@@ -219,8 +221,8 @@ def _is_comparable(text: TextCondition) -> bool:
         return False  # uuids and dates also take valueText
     if text.operator not in RANGES:
         return True
-    # The server compares "field" as a whole value already. Some other tokenizations only the server can apply.
-    return text.is_split and text.definition.get("tokenization") in TOKENIZERS and not is_list(_value(text.clause))
+    # Some tokenizations only the server can apply.
+    return text.definition.get("tokenization") in TOKENIZERS and not is_list(_value(text.clause))
 
 
 def typed_texts(
@@ -230,7 +232,7 @@ def typed_texts(
 
     Raises `QueryValueError` if one is on a text in a nested object.
     """
-    found = text_conditions(whole_clauses(where), class_name, classes)
+    found = text_conditions(whole_clauses(where), class_name, classes, field_ranges=True)
     texts = [text for text in found if text.is_split or any(value.strip() for value in text.wordless(release))]
     for text in texts:
         if text.is_nested:

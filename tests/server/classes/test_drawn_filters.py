@@ -24,5 +24,7 @@ def test_a_stop_word_is_a_value_with_the_tokenization_field(client, make_class):
     passed = model.grade.contains_any(["a", "b"])
 
     assert client.query.get(model).with_where(model.grade == "a").count() == 1
+    assert client.query.get(model).with_where(model.grade > "a").count() == 2
+    assert [each.grade for each in client.data_object.iterate(model, where=model.grade <= "a")] == ["a"]
     assert sorted(each.grade for each in client.data_object.iterate(model, where=passed)) == ["a", "b"]
     assert client.batch.delete_objects(model, passed)["results"]["successful"] == 2

@@ -338,6 +338,7 @@ def test_an_upload_that_timed_out_never_arrives_with_a_python_that_lacks_the_soc
     program = f"""
         import socket, sys
         vars(socket).pop("TCP_NOTSENT_LOWAT", None)
+        socket.__all__ = [name for name in socket.__all__ if name in vars(socket)]  # trio reads them all
         from weaviate.connect import Deadline, Request, encoding, http
 
         transport = http.HttpTransport(encoding.ServerUrl.parse(sys.argv[1]))

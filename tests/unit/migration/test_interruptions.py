@@ -173,7 +173,7 @@ def test_another_schema_can_be_applied_after_a_crash_at_any_write():
     for scene, number in scenes("refill"):
         crash_from(scene, number)
 
-        scene.client.schema.apply(OLD, alias=False)
+        scene.client.schema.apply(OLD, alias=False, accept=["Article.filters"])
 
         assert scene.objects() == {ONE: ({"words": "1"}, [1.0]), TWO: ({"words": "2"}, [2.0])}, number
         assert len(scene.client.schema.get()["classes"]) == 1, number
