@@ -136,7 +136,7 @@ def test_a_query_without_results_reads_no_modules(weaviate_server, fill):
 
         assert client.query.get(NAME, ["status"]).with_where(nothing).do() == {"data": {"Get": {NAME: []}}}
 
-    assert proxy.asked == ["Search", NAME]
+    assert proxy.asked == [NAME, "Search", NAME]  # for the time to live, and afresh for a misspelled name
 
 
 def test_an_update_asks_the_leader_and_the_node_for_the_class_once_each(weaviate_server, fill):
