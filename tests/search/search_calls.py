@@ -64,7 +64,7 @@ class DepthWalk(SearchCall):
             f"result['total'] = {self.way}(client, query)[0]['meta']['count']"
         )
         if self.group:
-            facets = f"query.with_group_by_filter([{self.group!r}])"
+            facets = f"query.copy().with_group_by_filter([{self.group!r}])"
             facets += "" if self.way == "typed" else ".with_fields('groupedBy { value }')"
             code += f"\nresult['facets'] = {self.way}(client, {facets})"
         return code
