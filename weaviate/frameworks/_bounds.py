@@ -296,7 +296,8 @@ def _equal(stored: _Property, values: list[Any]) -> Bounds:
         possible = stored.is_one_of(bool(number) for number in numbers if number in (0, 1))
         is_sure = all(isinstance(value, bool) for value in values)
     else:
-        possible = stored.is_one_of(_float(number) for number in numbers if abs(number) <= _LARGEST_NUMBER)
+        fitting = [number for number in numbers if -_LARGEST_NUMBER <= number <= _LARGEST_NUMBER]
+        possible = stored.is_one_of(map(_float, fitting))
         is_sure = all(map(_is_number, values))
     return Bounds(possible, is_sure and possible)
 

@@ -182,7 +182,8 @@ def _passes(value: Any, filter: Compare) -> bool:
         case _:
             items = _in_a_range(value, filter)
     pairs = (_comparable(item, each, filter) for item in items for each in wanted)
-    return any(RANGES.get(filter.operator, eq)(*pair) for pair in pairs if pair)
+    operator: Callable[[Any, Any], bool] = RANGES.get(filter.operator, eq)
+    return any(operator(*pair) for pair in pairs if pair)
 
 
 def _in_a_range(value: Any, filter: Compare) -> list[Any]:
