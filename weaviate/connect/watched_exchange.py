@@ -51,6 +51,8 @@ class WatchedExchange(Exchange):
     has_connected = False
     has_read = False
     holds_head = False
+    new_stream: Any = None
+    """The plain stream of a connection that this exchange has opened."""
     _head = b""
     _stream: Any = None
     _is_gzip = False
@@ -180,7 +182,10 @@ def trace(event: str, info: dict[str, Any]) -> None:
         del info["request"].extensions["trace"]  # a dozen more events would only take time
     elif event == "connection.connect_tcp.started":
         exchange.is_connecting = exchange.has_connected = True
-    elif event.endswith((".connect_tcp.complete", ".start_tls.complete")):
+    elif event.endswith(".connect_tcp.complete"):
+        exchange.new_stream = info["return_value"]
+        _watch(exchange.new_stream)
+    elif event.endswith(".start_tls.complete"):
         _watch(info["return_value"])
 
 

@@ -10,6 +10,7 @@ import base64
 import pickle
 import socket
 import ssl
+import threading
 import time
 from contextlib import suppress
 from pathlib import Path
@@ -266,6 +267,27 @@ def test_a_server_that_does_not_get_on_with_its_hello_is_left_at_the_deadline(be
 
         assert not caught.value.sent
         assert time.monotonic() - started < 20
+
+
+def test_a_call_that_is_canceled_during_the_handshake_closes_its_connection():
+    has_hello, has_end = threading.Event(), threading.Event()
+
+    def wait_for_the_end(connection, _):
+        while connection.recv(65536):
+            has_hello.set()
+        has_end.set()
+
+    async def cancel(url):
+        transport = AsyncHttpTransport(ServerUrl.parse(url), Network(verify=AUTHORITY))
+        call = asyncio.create_task(transport.send(GET, Deadline(60, 60)))
+        await asyncio.to_thread(has_hello.wait, 60)
+        call.cancel()
+        with suppress(asyncio.CancelledError):
+            await call
+        return await asyncio.to_thread(has_end.wait, 20)
+
+    with listening(wait_for_the_end) as url:
+        assert asyncio.run(cancel(url))
 
 
 PROXY = "http://proxy.test:3128"
