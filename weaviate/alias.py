@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, TypeVar
 from weaviate._core.arguments import class_name_of
 from weaviate.connect import operations
 from weaviate.connect.operations import require_server, typed_or_none, typed_result
-from weaviate.data.blank_texts import forget_class
 
 if TYPE_CHECKING:
     from weaviate.connect.connection import Connection
@@ -69,13 +68,11 @@ class Aliases:
         """Point an existing alias to another class, in one step."""
         name, body = class_name_of(alias, "alias"), {"class": class_name_of(class_name)}
         self._run(typed_result(operations.aliases_update.build(name, body=body), f"Update alias {name}"))
-        forget_class(self._connection, name)
 
     def delete(self, alias: ClassName) -> None:
         """Delete an alias, but not its class. Does nothing if the alias does not exist."""
         name = class_name_of(alias, "alias")
         self._run(typed_or_none(operations.aliases_delete.build(name), f"Delete alias {name}"))
-        forget_class(self._connection, name)
 
     def _run(self, flow: Flow[T]) -> T:
         require_server("1.32", "client.alias", self._connection.server_version)

@@ -26,7 +26,7 @@ from weaviate._core.arguments import (
     without_twin,
 )
 from weaviate._core.objects import ColumnVector
-from weaviate.connect.encoding import encode_json, encode_properties
+from weaviate.connect.encoding import encode_json
 from weaviate.connect.floats import is_finite, pack_floats
 from weaviate.connect.protobuf import encode, encode_struct, encoded_key, varint
 
@@ -76,18 +76,16 @@ def encode_object(
     where: str = "",
     *,
     as_message: bool = False,
-    warns: bool = True,
 ) -> tuple[bytes, Form]:
     """Encode an object for a batch request, and return its payload and the form of that payload.
 
     `class_name` and `uuid` must already be normalized. `where` is the prefix of the paths in error messages.
 
     The payload is JSON. With `as_message=True` it is a gRPC message, unless only the REST API accepts the vector.
-    `warns=False` is for values that the server has already: they need no warning about dates or integers.
     """
     if type(properties) is not dict and not isinstance(properties, Mapping):  # pyright: ignore[reportUnnecessaryIsInstance]
         raise TypeError(f"data_object must be a dict, {type_name(properties)} was given")
-    values = (encode_properties if warns else encode_json)(properties, where or f"object {uuid}.properties")
+    values = encode_json(properties, where or f"object {uuid}.properties")
     if tenant is not None:
         check_type(tenant, str, "tenant")
     form = AS_JSON
@@ -219,7 +217,13 @@ def _rest_vectors(vector: VectorInput | None) -> list[bytes]:
     if vector is None:
         return []
     if not _is_named(vector):
-        return [b',"vector":', _json_vector(vector)]
+        encoded = _json_vector(vector)
+        if encoded.startswith(b"[["):  # the server would reject the whole request
+            raise ValueError(
+                "vector must be a list of numbers, a list of lists was given: pass one row, such as vectors[0]. "
+                'A multi-vector needs its name, as in {"tokens": vectors}'
+            )
+        return [b',"vector":', encoded]
     if "" in vector:
         return _rest_vectors(vector[""]) + _rest_vectors({name: each for name, each in vector.items() if name})
     named = [encode_json(name, "vector name") + b":" + _json_vector(each) for name, each in vector.items()]

@@ -11,7 +11,6 @@ import datetime
 import json
 import math
 import re
-import sys
 import uuid
 from dataclasses import dataclass, field
 from enum import Enum
@@ -21,11 +20,8 @@ from urllib.parse import quote, unquote, urlsplit
 import orjson
 
 from weaviate._core.arguments import CLASS_NAME, PROPERTY_NAME, check_type, is_numpy_time, rfc3339, type_name
-from weaviate._core.server_faults import warn_of_far_properties
-from weaviate.connect.floats import json_number
-from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
+from weaviate.types import is_list_or_tuple, is_mapping
 from weaviate.version import __version__
-from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -52,9 +48,6 @@ _FREE_IDS = "/authz/"
 HEADER_NAME = re.compile(r"[!#$%&'*+.^_`|~0-9A-Za-z-]+")
 _HEADER_VALUE = re.compile(r"[\t\x20-\x7e]*")
 _TRANSPORT_HEADERS = frozenset({"content-length", "transfer-encoding"})
-_ROUNDED: set[str] = set()
-_WARNINGS = 100
-"""The maximum number of properties that get a warning about rounded integers. `_ROUNDED` holds their names."""
 _OPTIONS = orjson.OPT_PASSTHROUGH_DATETIME | orjson.OPT_PASSTHROUGH_DATACLASS
 
 
@@ -220,48 +213,6 @@ def encode_json(value: Any, name: str) -> bytes:
     if b"null" in body:
         _refuse_non_finite(value, name)
     return body
-
-
-def encode_properties(properties: Any, name: str) -> bytes:
-    """Encode the properties of an object as JSON, like `encode_json`.
-
-    Warns about integers that the server would round, and about dates outside the range that it can compare.
-    """
-    try:
-        body = orjson.dumps(properties, _plain, _OPTIONS | orjson.OPT_STRICT_INTEGER)
-    except TypeError:  # an integer of more than 53 bits, or a value that `encode_json` rejects
-        body = encode_json(properties, name)
-        _warn_of_rounding(json.loads(body), "")  # orjson reads more than 64 bits as a float
-    else:
-        if body.find(b"null") >= 0:
-            _refuse_non_finite(properties, name)
-    warn_of_far_properties(body)
-    return body
-
-
-def warn_of_rounded_integers(properties: Any) -> None:
-    """Warn about integers in an object's properties that the server would round, and about out-of-range dates."""
-    with contextlib.suppress(TypeError, ValueError):  # sending them raises the error
-        encode_properties(properties, "properties")
-
-
-def _warn_of_rounding(value: Any, place: str) -> None:
-    """Warn about integers that a 64-bit float can't hold exactly, at most once per property path and process."""
-    if (
-        type(value) is int
-        and value.bit_length() < sys.float_info.max_exp
-        and int(float(value)) != value
-        and place not in _ROUNDED
-    ):
-        if len(_ROUNDED) < _WARNINGS:  # an import may have millions of such numbers
-            _ROUNDED.add(place)
-            Warnings.integer_rounded(place, value, json_number(float(value)))
-    elif is_object(value):
-        for key, item in value.items():
-            _warn_of_rounding(item, f"{place}.{key}" if place else key)
-    elif is_list(value):
-        for item in value:
-            _warn_of_rounding(item, place)
 
 
 def _plain(value: Any) -> Any:

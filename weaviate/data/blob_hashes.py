@@ -3,30 +3,23 @@
 The server takes a blob for such a property, and stores and returns only its SHA-256 hash. That hash is valid base64. So
 if a program writes it back, the server takes it for a new blob, and the hash of the real blob is lost.
 
-A write of a whole object can't keep the hash, and warns. An update leaves it out, which keeps the stored one. It warns
-too, unless the hash is known to be the one that was read: the program may have meant to store another.
+The rule "hashed-twice" refuses that. A bulk update leaves the hash out, which keeps the stored one. It warns,
+ unless the hash is known to be the one that was read: the program may have meant to store another.
 """
 
 from __future__ import annotations
 
-import re
 from functools import lru_cache
 from typing import TYPE_CHECKING, cast
 
 from weaviate._core.definitions import omit
+from weaviate._write.values import is_blob_hash
 from weaviate.types import TypedClass
-from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from weaviate.classes.record import Model
-    from weaviate.types import AnyDict
-
-
-def is_blob_hash(value: object) -> bool:
-    """Return True if the value of a `blobHash` property is a hash, and not a blob."""
-    return isinstance(value, str) and re.fullmatch("[0-9a-f]{64}", value) is not None
 
 
 def hash_warning(name: str, *, is_left_out: bool = False) -> str:
@@ -36,17 +29,6 @@ def hash_warning(name: str, *, is_left_out: bool = False) -> str:
         f"{name} has a hash in place of its blob, and {effect}. "
         "Give the blob, or update only the other properties, which keeps the stored hash."
     )
-
-
-def warn_of_read_hashes(data_object: object, properties: AnyDict) -> None:
-    """Warn if `data_object` is a typed object that was read, and the `properties` of its write still have a hash."""
-    kind: type = type(data_object)
-    for name in _hashed_properties(kind):
-        from weaviate.classes.record import origin_of
-
-        was_read = origin_of(cast("Model", data_object)).was_read
-        if was_read and is_blob_hash(properties.get(name)):
-            warn_caller(hash_warning(name))
 
 
 def unchanged_hashes(typed: Model) -> list[str]:

@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.definitions import prop, typed
 from weaviate._core.definitions import UNNAMED
-from weaviate.data.vector_rules import VectorRules
+from weaviate._write.vector_rules import VectorRules
 
 MODULE = "text2vec-openai"
 SKIPPED = {"moduleConfig": {MODULE: {"skip": True}}}
@@ -100,7 +100,7 @@ def test_the_vector_named_default_is_also_the_unnamed_one():
 def test_a_source_changes_unless_it_is_equal_or_was_empty_before_its_removal(values, changes):
     stored = holding({"title": "tides", "note": "", "tags": [], "likes": 1})
 
-    assert unnamed().changes_source(values, stored) is changes
+    assert bool(unnamed().outdated(values, stored)) is changes
 
 
 # What a server does with the plain patch

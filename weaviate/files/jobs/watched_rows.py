@@ -3,20 +3,16 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import names_of_hashes
-from weaviate.data.blank_texts import blank_properties, exposed_properties, remember_class, warn_once
-from weaviate.data.blob_hashes import hash_warning, is_blob_hash
+from weaviate._write.values import is_blob_hash
+from weaviate.data.blob_hashes import hash_warning
 from weaviate.data.objects import typed_object
-from weaviate.files.sources.base_source import ROW_ERRORS
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
 
-    from weaviate.classes.record import Model
-    from weaviate.connect.connection import BaseConnection
     from weaviate.files.plan.row_reader import Destination, ReadPart, RowReader
     from weaviate.files.sources.import_request import ImportRequest
     from weaviate.types import JsonObject
@@ -77,54 +73,11 @@ class WatchedRows(ABC):
         """Issue the warning about one property."""
 
 
-class BlankRows(WatchedRows):
-    """Watches for blank texts that would damage a keyword index. See `data.blank_texts`."""
-
-    def __init__(self, connection: BaseConnection, request: ImportRequest, warn: Callable[[str], None]) -> None:
-        super().__init__(request, warn)
-        self._connection = connection
-
-    def exposed(self, definition: JsonObject | None) -> Sequence[str]:
-        """Return the properties in which a blank text does harm. `definition` is None if the class can't be read."""
-        return exposed_properties(self._connection, definition, self._request.given_class)
-
-    def _properties_to_watch(self, destination: Destination) -> Sequence[str]:
-        definition = destination.plan.definition
-        if definition is not None:
-            remember_class(self._connection, destination.class_name, definition)
-        return self.exposed(definition)
-
-    def _values_of(self, read: ReadPart) -> Iterator[JsonObject]:
-        items = read.part.items if self._request.patches else ()
-        for position, (values, _, _) in enumerate(read.entries):
-            if items and (typed := typed_object(items[position])):
-                yield self._changes_of(typed, read)
-            elif not isinstance(values, Exception):
-                yield values
-
-    def _changes_of(self, typed: Model, read: ReadPart) -> JsonObject:
-        """Return what an update writes of a typed object, which is not read as a row. An upsert may write all of it."""
-        from weaviate.classes.record import payload_of
-        from weaviate.classes.record_writes import unsaved_values
-
-        is_null = read.destination.plan.edits.is_null
-        with suppress(*ROW_ERRORS):  # the update reports the object as failed
-            values = payload_of(typed) if self._request.creates else unsaved_values(typed)
-            return {name: value for name, value in values.items() if not is_null(value)}
-        return {}
-
-    def _suspect_properties(self, values: JsonObject) -> list[str]:
-        return blank_properties(values, self._watched)
-
-    def _warn_of(self, class_name: str, name: str, *, is_dry: bool) -> None:
-        warn_once(self._connection, class_name, name, self._warn, is_dry=is_dry)
-
-
 class HashRows(WatchedRows):
     """Watches for a hash in place of a blob. See `data.blob_hashes`."""
 
     def _properties_to_watch(self, destination: Destination) -> Sequence[str]:
-        if destination.plan.source.classes:  # an export with its schema, whose hashes were read and are left out
+        if destination.plan.source.classes or not self._request.patches:  # an export's hashes are left out
             return ()
         return names_of_hashes(destination.plan.definition or {})
 

@@ -4,7 +4,7 @@
 # The methods take less than those that they override, and comparing each pair of overloads would take minutes.
 # mypy: ignore-errors
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Iterable, Mapping
 from typing import Literal, Never, Self, overload
 from weaviate.aio.query import AsyncQuery
 from weaviate.async_client import AsyncClient, AsyncRestT_co
@@ -39,6 +39,7 @@ class TypedClient(Client[RestT_co]):
         self, *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, tenant: str, repairs: bool | None = None,
+        accept: Iterable[str] | None = None,
     ) -> TenantClient[RestT_co]:
         """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
 
@@ -48,6 +49,7 @@ class TypedClient(Client[RestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
+        * `accept`: the harms that writes may do, by the names that their errors give. Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
@@ -55,6 +57,7 @@ class TypedClient(Client[RestT_co]):
         self, *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
+        accept: Iterable[str] | None = None,
     ) -> TypedClient[RestT_co]:
         """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
 
@@ -64,13 +67,14 @@ class TypedClient(Client[RestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
+        * `accept`: the harms that writes may do, by the names that their errors give. Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
     def with_options(
         self, *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
-        retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
+        retry: Retry | Literal[False] | None = None, repairs: bool | None = None, accept: Iterable[str] | None = None,
     ) -> Self:
         """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
 
@@ -80,6 +84,7 @@ class TypedClient(Client[RestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
+        * `accept`: the harms that writes may do, by the names that their errors give. Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
 
@@ -121,6 +126,7 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
         self, *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, tenant: str, repairs: bool | None = None,
+        accept: Iterable[str] | None = None,
     ) -> AsyncTenantClient[AsyncRestT_co]:
         """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
 
@@ -130,6 +136,7 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
+        * `accept`: the harms that writes may do, by the names that their errors give. Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
@@ -137,6 +144,7 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
         self, *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
         retry: Retry | Literal[False] | None = None, tenant: str | None, repairs: bool | None = None,
+        accept: Iterable[str] | None = None,
     ) -> AsyncTypedClient[AsyncRestT_co]:
         """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
 
@@ -146,13 +154,14 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
+        * `accept`: the harms that writes may do, by the names that their errors give. Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
     def with_options(
         self, *, timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str | Callable[[], str | Awaitable[str | None] | None]] | None = None,
-        retry: Retry | Literal[False] | None = None, repairs: bool | None = None,
+        retry: Retry | Literal[False] | None = None, repairs: bool | None = None, accept: Iterable[str] | None = None,
     ) -> Self:
         """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
 
@@ -162,6 +171,7 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
+        * `accept`: the harms that writes may do, by the names that their errors give. Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
 

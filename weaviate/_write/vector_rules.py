@@ -51,7 +51,6 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _TEXTS = frozenset({"text", "string", "text[]", "string[]"})
-_READ_AS_TEXTS = frozenset({"date", "date[]", "uuid", "uuid[]"})
 _BLOBS = frozenset({"blob", "blobHash"})
 
 _FIRST_THAT_COMPARES_SOURCES = (1, 40, 1)
@@ -117,9 +116,9 @@ class VectorRules:
             vectors.add(UNNAMED)
         return vectors
 
-    def changes_source(self, values: JsonObject, stored: JsonObject) -> bool:
-        """Return True if writing `values` to the object `stored` changes a source of a computed vector."""
-        return bool(self.computed_from(self._changes(values, stored)))
+    def outdated(self, values: JsonObject, stored: JsonObject) -> set[str]:
+        """Return the computed vectors of the object `stored` whose sources a write of `values` changes."""
+        return self.computed_from(self._changes(values, stored))
 
     def _changes(self, values: JsonObject, stored: JsonObject) -> JsonObject:
         """Return the items of `values` that differ from the stored object. Removing an empty text is not a change."""
@@ -238,21 +237,6 @@ class VectorRules:
                 if is_unseen and not self._is_text(name, value) and self._is_source(name, value, vector):
                     ignored.append(name)
         return ignored
-
-    def embedded_dates(self, body: JsonObject | None = None) -> dict[str, list[str]]:
-        """Return the date and uuid properties that the server embeds in the patch, by the name of the vector.
-
-        Without `body`, return those for any patch of a text. A patch that has all these values embeds none of them.
-        """
-        values: JsonObject = body["properties"] if body else {}
-        vectors = self.left_to_server(body) & self.computed_from(values) if body else set(self.computed)
-        dates = [name for name in self._properties if self._data_type(name) in _READ_AS_TEXTS]
-        embedded: dict[str, list[str]] = {}
-        for vector in sorted(vectors):
-            names = [name for name in dates if not self._is_skipped(name, vector)]
-            if not self._listed_sources(vector) and any(values.get(name) is None for name in names):
-                embedded[vector] = names
-        return embedded
 
     def _is_embedded_anyway(
         self, vector: str, body: JsonObject, release: tuple[int, ...], *, changes_text: bool

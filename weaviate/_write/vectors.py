@@ -1,0 +1,117 @@
+"""Rules that keep the vectors of an object fitting its values."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from weaviate._core.arguments import has_rows, is_single_row, property_name_of
+from weaviate._core.definitions import (
+    MULTI_VECTORIZERS,
+    UNNAMED,
+    is_multi_vector,
+    module_of,
+    section,
+    vector_title,
+    vectors_by_name,
+)
+from weaviate._core.objects import vector_fields, vectors_of
+from weaviate._core.uuids import is_blank
+from weaviate._write import marks
+from weaviate._write.vector_rules import VectorRules, indexed_vectors
+from weaviate._write.write import ALL, UNREADABLE, Refusal, Rule
+
+if TYPE_CHECKING:
+    from weaviate._write.write import Target, Write
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+
+def _refuse_rows(target: Target, write: Write) -> Flow[None]:
+    """The server stores the object before its index rejects the rows, and a queue drops the vectors beside them."""
+    known = vectors_by_name((yield from target.definition()))
+    for name, vector in write.vectors.items():
+        if known.get(name) and vector is not None and has_rows(vector) and not is_single_row(vector):
+            if not (is_multi_vector(known[name]) or module_of(known[name]).startswith(MULTI_VECTORIZERS)):
+                raise Refusal(
+                    f"{vector_title(name)} of {target.class_name} must be a list of numbers, a list of lists was "
+                    "given: pass one row, such as vectors[0]"
+                )
+
+
+VECTOR_SHAPE = Rule("", ALL, marks.ROWS, _refuse_rows)
+
+
+def _remove_by_batch(target: Target, write: Write) -> Flow[None]:
+    """A replacement updates only the indexes of the named vectors that the new object has. A batch updates all.
+
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_put.go#L68
+    """
+    definition = (yield from target.look_up()).definition if target.has_server_faults else None
+    if not definition or not (indexed := indexed_vectors(definition)):
+        return
+    rules = VectorRules(target.class_name, definition)
+    filled = {name: value for name, value in write.values.items() if marks.plain(value) not in (None, "", [])}
+    given = vectors_of({"vectors": write.vectors})
+    if UNNAMED in given and len(vectors_by_name(definition)) == 1:
+        return
+    if lacking := indexed - given.keys() - rules.computed_from(filled):
+        stored = yield from target.stored(write)  # which also proves that the batch creates no object
+        write.as_batch = not lacking.isdisjoint(vectors_of(stored or {}))
+
+
+DEAD_VECTOR = Rule("dead-vector", {"replace"}, marks.ALWAYS, _remove_by_batch)
+
+
+def computed_patch(target: Target, write: Write) -> Flow[tuple[VectorRules, JsonObject] | None]:
+    """Return the rules of a class with a vectorizer, and the patch as they take it. Return None for other classes."""
+    if not (target.has_server_faults and target.connection.apis.has_modules and write.values):
+        return None
+    rules = VectorRules(target.class_name, (yield from target.definition()))
+    if not rules.computed:
+        return None
+    values = {property_name_of(name): value for name, value in write.values.items()}
+    body = {"properties": values, **vector_fields(write.vectors)}
+    return rules, body | ({"tenant": target.tenant} if target.tenant else {})
+
+
+def _refuse_kept_text(target: Target, write: Write) -> Flow[None]:
+    """The server embeds before it removes. A None for a text that the object lacks removes nothing, and passes."""
+    if not (patch := (yield from computed_patch(target, write))):
+        return
+    rules, body = patch
+    emptied = rules.emptied_vectors(body)
+    if not (emptied or rules.keeps_removed_text(body)):
+        return
+    stored = yield from target.stored(write)
+    texts = section(stored, "properties")
+    for name, value in body["properties"].items():
+        removes = value is None and (stored is UNREADABLE or texts.get(name))
+        if removes and rules.keeps_removed_text(body | {"properties": {name: None}}):
+            raise Refusal(
+                f"Weaviate would remove {target.class_name}.{name} but keep it in the vector, so searches would still "
+                "find the object by it. Use batch.update_objects, which takes it out, or pass vector="
+            )
+    for name in emptied:
+        if name in vectors_of(stored or {}):
+            raise Refusal(
+                f"Weaviate would delete the vector {name} of {target.class_name} but leave it in the index, where it "
+                "spoils searches. Set its texts to None with batch.update_objects"
+            )
+
+
+STALE_VECTOR = Rule("stale-vector", {"patch"}, marks.NONE | marks.BLANK | marks.EMPTY, _refuse_kept_text)
+
+
+def _refuse_kept_embedding(target: Target, write: Write) -> Flow[None]:
+    """Only an `Embed` tells what an own vector is made of. A blank text gets no vector, so the old one would stay."""
+    for name, source in (target.embedded or {}).items():
+        if source in write.values and is_blank(write.values[source]) and name not in write.vectors:
+            stored = vectors_of((yield from target.stored(write)) or {})
+            if name in stored or (name == UNNAMED and len(stored) == 1):
+                raise Refusal(
+                    f"this row leaves {target.class_name}.{source} without a text, but searches would still find the "
+                    "object by its old one. To remove the vector too, replace the object with batch.import_objects"
+                )
+
+
+KEPT_EMBEDDING = Rule("stale-vector", {"bulk patch"}, marks.NONE | marks.BLANK, _refuse_kept_embedding)
