@@ -132,12 +132,20 @@ class PackedUuids:
         return self._count
 
     def __contains__(self, uuid: object) -> bool:
-        return any(each == uuid for each in self)
+        try:
+            wanted = bytes.fromhex(str(uuid).replace("-", ""))
+        except ValueError:
+            return False
+        return any(wanted in part and uuid in _unpacked(part) for part in self._parts)
 
     def __iter__(self) -> Iterator[str]:
         for part in self._parts:
-            for digits in part.hex(" ", _UUID_BYTES).split():
-                yield f"{digits[:8]}-{digits[8:12]}-{digits[12:16]}-{digits[16:20]}-{digits[20:]}"
+            yield from _unpacked(part)
+
+
+def _unpacked(part: bytes) -> Iterator[str]:
+    for digits in part.hex(" ", _UUID_BYTES).split():
+        yield f"{digits[:8]}-{digits[8:12]}-{digits[12:16]}-{digits[16:20]}-{digits[20:]}"
 
 
 def uuid_text(number: int) -> str:

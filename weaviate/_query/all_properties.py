@@ -32,7 +32,7 @@ _Properties: TypeAlias = "Mapping[str, JsonObject]"
 """The definitions of the properties of a class or of a nested object, by name."""
 
 _REASON = "all properties"
-_SUBFIELDS = {
+SUBFIELDS = {
     "geoCoordinates": ("latitude", "longitude"),
     "phoneNumber": (
         "countryCode",
@@ -123,7 +123,7 @@ def _with_property_names(query: StagedQuery, classes: Mapping[str, _Properties])
 
 def _field_for(definition: JsonObject) -> SelectedField:
     """Return the field that selects the whole value of a property."""
-    subfields = [new_field(name) for name in _SUBFIELDS.get(data_type_of(definition), ())]
+    subfields = [new_field(name) for name in SUBFIELDS.get(data_type_of(definition), ())]
     subfields += [_field_for(nested) for nested in _selectable(definition).values()]
     return new_field(definition["name"], *subfields)
 

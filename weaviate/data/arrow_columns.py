@@ -89,6 +89,10 @@ class ArrowColumns:
             vectors: list[Any] = [self.packed_vector(item, name) for item in objects]
             dimensions = self._dimensions.get(name)
             column = _lists(pa, vectors, dimensions) if name in self._multi else _vectors(pa, vectors, dimensions)
+            if vector_column(name) in columns:  # a property has that name
+                if any(vector is not None for vector in vectors):
+                    raise ValueError("the property vector has the column of the vectors: pass vectors=False")
+                continue
             if self.has_twin:
                 columns.setdefault("vector", column)  # a property may have that name
             columns[vector_column(name)] = column

@@ -96,7 +96,7 @@ class PageOptions(_Pages, _Filter[_Class], _Properties[_Class], _Tenant, closed=
 
 
 class _Batches(TypedDict, total=False):
-    vectors: bool | Sequence[str]
+    vectors: bool | Sequence[str] | None
     parallel: int
     batch_size: int
     consistency_level: ConsistencyLevel | LevelName | str | None

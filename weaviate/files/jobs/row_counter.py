@@ -72,6 +72,7 @@ class RowCounter:
         self._renumber(read, [f"empty/{keys[position]}" for position in empty], empty)
         read.empty_keys = {read.numbers[position] for position in empty}
         self.tally.lack_keys([read.numbers[position] for position in sorted([*uuids.keyless, *empty])])
+        read.new_uuids = {read.entries[position][1] for position in uuids.keyless}
         uuids.keyless = []
         uuids.unnumbered = set()
 

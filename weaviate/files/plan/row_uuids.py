@@ -61,6 +61,9 @@ class RowUuids:
         """True if uuids come from a column, a function or the content, and are not all random."""
         self.needs_key = request.if_exists == "skip" or request.patches
         """True if a row without a key fails, because its object has to be found."""
+        key = plan.columns.get(plan.names.uuid or "")
+        # Among uuids, a blank one marks a new object.
+        self._has_named_key = bool(request.uuid and key and not (request.patches or is_uuid(key.first)))
         self.needs_choice = self._uses_content or plan.derives_uuids or ASSIGNED in plan.columns
         """True if `choose` has to be called for each row."""
         self.random = random_uuid_stream()
@@ -103,7 +106,7 @@ class RowUuids:
         """
         plan = self._plan
         column = plan.names.uuid
-        if not column or plan.source.has_cells or values.get(ASSIGNED):
+        if not column or plan.source.has_cells or values.get(ASSIGNED) or self._has_named_key:
             return None
         key = plan.edits.with_moved_values(part.original_row(position)).get(column)
         if not (isinstance(key, str) and is_blank(key)):
@@ -128,6 +131,8 @@ class RowUuids:
         If the import takes its uuids from a column, a function or the content, `position` is added to `keyless`. Raises
         `ValueError` in an update, and in an import with `if_exists="skip"`, because both need a key.
         """
+        if self._has_named_key:
+            raise ValueError(f"the key {self._plan.names.uuid} is blank: fill it, or import this row without uuid=")
         uuid = self.random_or_raise()
         if self.has_key:
             self.keyless.append(position)

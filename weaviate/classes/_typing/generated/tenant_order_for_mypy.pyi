@@ -79,27 +79,28 @@ class Batch(crud_batch.Batch[Usable_contra]):
         self: Batch[NeedsNoTenant], objects: Objects, class_name: str | type[Typed], *,
         uuid: UuidSource | Selectable[Typed] = None, vector: VectorSource = None, tenant: str | None,
         progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
-        if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+        if_exists: IfExists | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     def import_objects(
         self: Batch[NeedsNoTenant], objects: Objects, class_name: str | type[Untenanted], *,
         uuid: UuidSource | Selectable[Untenanted] = None, vector: VectorSource = None, tenant: str | None = None,
         progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
-        if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+        if_exists: IfExists | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     def import_objects(
         self, objects: Objects, class_name: str | type[Usable_contra], *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists | None = None, raise_on_error: bool | None = None,
+        **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     def import_objects(
         self: Batch[MultiTenant], objects: Objects, class_name: str | type[Typed], *,
         uuid: UuidSource | Selectable[Typed] = None, vector: VectorSource = None, tenant: str | None = None,
         progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
-        if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+        if_exists: IfExists | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     def update_objects(
@@ -125,7 +126,7 @@ class Batch(crud_batch.Batch[Usable_contra]):
         where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[ClosedFileOptions],
+        raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     def delete_objects(
@@ -408,27 +409,28 @@ class AsyncBatch(batch.AsyncBatch[Usable_contra]):
         self: AsyncBatch[NeedsNoTenant], objects: AsyncObjects, class_name: str | type[Typed], *,
         uuid: UuidSource | Selectable[Typed] = None, vector: VectorSource = None, tenant: str | None,
         progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
-        if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+        if_exists: IfExists | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     async def import_objects(
         self: AsyncBatch[NeedsNoTenant], objects: AsyncObjects, class_name: str | type[Untenanted], *,
         uuid: UuidSource | Selectable[Untenanted] = None, vector: VectorSource = None, tenant: str | None = None,
         progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
-        if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+        if_exists: IfExists | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     async def import_objects(
         self, objects: AsyncObjects, class_name: str | type[Usable_contra], *, uuid: UuidSource = None,
         vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
-        objects_per_minute: float | None = None, if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+        objects_per_minute: float | None = None, if_exists: IfExists | None = None, raise_on_error: bool | None = None,
+        **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     async def import_objects(
         self: AsyncBatch[MultiTenant], objects: AsyncObjects, class_name: str | type[Typed], *,
         uuid: UuidSource | Selectable[Typed] = None, vector: VectorSource = None, tenant: str | None = None,
         progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
-        if_exists: IfExists = "replace", **options: Unpack[ClosedFileOptions],
+        if_exists: IfExists | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     async def update_objects(
@@ -454,7 +456,7 @@ class AsyncBatch(batch.AsyncBatch[Usable_contra]):
         where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
         tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        **options: Unpack[ClosedFileOptions],
+        raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     async def delete_objects(
