@@ -16,6 +16,7 @@ from weaviate.files.sources.excel_sheets import EscapedCell
 from weaviate.files.sources.file_sources import DelimitedSource
 from weaviate.files.sources.object_source import ObjectSource
 from weaviate.files.sources.table_sources import ArrowSource, PolarsSource
+from weaviate.files.values.cell_formats import ShownCell
 from weaviate.files.values.column_names import is_pandas_index
 from weaviate.files.values.conversions import DATABASE_NULL
 
@@ -101,6 +102,17 @@ class LegacyUuids:
         the cells as they were read then. The first keeps \N as a string, as in 0.2.0. The second leaves the \N cells
         out, as in 0.3.0.
         """
+        shown = {name: cell.saved for name, cell in row.items() if isinstance(cell, ShownCell)}
+        if shown:  # up to 0.23.0, merged cells were empty, and numbers had no leading zeros
+            content = dict(content)
+            for name, saved in shown.items():
+                place = self._properties.get(name) or ""
+                place = self._current.hashed_names.get(place, place)
+                if not saved:
+                    content.pop(place, None)
+                elif isinstance(content.get(place), str):
+                    content[place] = saved
+            yield content
         cells = _older_cells(self._source, row)
         if cells or DATABASE_NULL in row.values():
             cells |= {name: cell for name, cell in row.items() if cell == DATABASE_NULL}

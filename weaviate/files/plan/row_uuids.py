@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, Protocol
 
@@ -13,6 +14,7 @@ from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, rando
 from weaviate.files.plan.content_uuids import ContentUuids
 from weaviate.files.plan.import_plan import ASSIGNED
 from weaviate.files.plan.number_spellings import NumberSpellings
+from weaviate.files.values.cell_formats import ShownCell
 from weaviate.files.values.conversions import DATABASE_NULL, NULLS, TEXT_TYPES
 
 if TYPE_CHECKING:
@@ -22,6 +24,8 @@ if TYPE_CHECKING:
     from weaviate.files.sources.base_source import Part
     from weaviate.files.values.conversions import Reader
     from weaviate.types import JsonObject
+
+_ROUNDED = re.compile(r"\d(?:[.,]\d+)?E\+\d\d")
 
 KEY_ADVICE = 'add the key or column id, or name another with uuid="isbn" (--uuid isbn)'
 
@@ -176,6 +180,8 @@ def key_reader(plan: ImportPlan, column: str, kind: type, property_name: str | N
     read = _uuid_reader(plan, column)
     if kind is int:
         return read
+    if issubclass(kind, ShownCell):  # rows that share a merged key must not replace each other
+        return lambda cell: read(cell) if cell.saved else None
     known = plan.properties.get(property_name or "")
     nulls = {DATABASE_NULL.lower()} if plan.drops_database_null else set[str]()
     if known and data_type_of(known) not in TEXT_TYPES:
@@ -197,12 +203,20 @@ def _uuid_reader(plan: ImportPlan, column: str) -> Reader:
         return read_uuid
     if holds_uuids:
         return partial(_read_or_derive, class_name) if column in source.index else _validate_uuid
+    if source.has_cells:
+        return partial(_derive_from_cell, class_name)
     if source.is_file:
         return lambda value: derived_uuid(value.strip() if isinstance(value, str) else value, class_name)
     is_id_of_table = source.names and plan.request.uuid is None
     if is_id_of_table:
         return lambda value: derived_uuid(value, class_name)
     return partial(_read_or_derive, class_name)
+
+
+def _derive_from_cell(class_name: str, cell: str) -> str:
+    if "E+" in cell and _ROUNDED.fullmatch(cell.strip()):
+        raise ValueError("a key with all its digits: a spreadsheet has rounded it, so format its column as text")
+    return derived_uuid(cell.strip(), class_name)
 
 
 def _read_or_derive(class_name: str, key: Any) -> str:

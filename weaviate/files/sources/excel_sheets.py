@@ -8,19 +8,20 @@ import zlib
 from contextlib import closing, suppress
 from itertools import islice
 from pathlib import Path
-from typing import IO, TYPE_CHECKING, Any
+from typing import IO, TYPE_CHECKING, Any, NamedTuple
 from zipfile import BadZipFile, ZipFile
 
 from weaviate._core.imports import optional_package
-from weaviate.files.import_report import FileError
-from weaviate.files.sources.header_detection import Header, find_header, selects_from
-from weaviate.files.values.cell_formats import TypedCell
-from weaviate.files.values.column_names import listed_names
+from weaviate.files.import_report import FileError, Note
+from weaviate.files.sources.table_layout import TITLE_ROWS, Header, count_known, find_header, selects_from
+from weaviate.files.values.cell_formats import ShownCell, ShownTypedCell, TypedCell
+from weaviate.files.values.column_names import is_unnamed, listed_names, spelling_key
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
+    from collections.abc import Collection, Iterator, Mapping, Sequence
 
-    from weaviate.files.sources.header_detection import Line
+    from weaviate.files.sources import FileOptions
+    from weaviate.files.sources.table_layout import Line
 
 LARGEST_SHEET = 2**32
 """The maximum size of an uncompressed sheet, in bytes."""
@@ -39,6 +40,11 @@ _DAMAGED = (BadZipFile, zlib.error, EOFError, LookupError, ValueError, TypeError
 _ESCAPED = re.compile(r"_x(00[01][0-9A-F]|005F|FFF[EF])_", re.IGNORECASE)
 _NEEDS_ESCAPE = re.compile(r"[\x00-\x08\x0b-\x1f\ufffe\uffff]|_(?=[xX][0-9A-Fa-f]{4})")
 
+_ZEROS = re.compile("0{3,}")
+_MERGED = re.compile(rb'mergeCell ref="([A-Z]+)(\d+):[A-Z]+(\d+)"')
+_UNSAVED = re.compile(rb'<c r="([A-Z]+)(\d+)"(?![^>]*t="str")[^>]*><f[^<]*</f>(?:<v ?/>|<v></v>)?</c>')
+_LONGEST_FORMULA = 2**16
+
 
 class EscapedCell(str):  # noqa: SLOT000 - strings can't have slots
     """A text cell whose `_xHHHH_` escapes were decoded. `written` is the raw text."""
@@ -51,18 +57,75 @@ def escape_cell(text: str) -> str:
     return _NEEDS_ESCAPE.sub(lambda found: f"_x{ord(found[0]):04X}_", text)
 
 
-def sheet_rows(path: str, name: str) -> Iterator[Line]:
-    """Yield the number and the cells of each row of the sheet `name`, up to the last non-empty row."""
+class SheetScan(NamedTuple):
+    """What openpyxl doesn't tell about a sheet that it streams. Rows count from 1, and columns from 0."""
+
+    merged: dict[tuple[int, int], int]
+    """The last row of each range of merged rows, by the row and the column of its first cell."""
+    unsaved: dict[int, set[int]]
+    """The rows with a formula without a saved result, by column."""
+
+
+def scan_sheet(path: str, name: str) -> SheetScan:
+    """Search the XML of a sheet for merged cells, and for formulas without a result."""
+    scan = SheetScan({}, {})
+    index = optional_package("openpyxl.utils").column_index_from_string
+    with Path(path).open("rb") as file, closing(_open_workbook(file, path)) as book, suppress(*_DAMAGED):
+        with book[name]._get_source() as xml:
+            rest = b""
+            while chunk := xml.read(2**20):
+                text = rest + chunk
+                for column, first, last in _MERGED.findall(text) if b"mergeCell" in text else ():
+                    if int(last) > int(first):
+                        scan.merged[int(first), index(column.decode()) - 1] = int(last)
+                for column, row in _UNSAVED.findall(text) if b"f>" in text else ():
+                    scan.unsaved.setdefault(index(column.decode()) - 1, set()).add(int(row))
+                rest = text[-_LONGEST_FORMULA:]
+    return scan
+
+
+def _shown(text: str, saved: str) -> ShownCell:
+    cell = ShownTypedCell(text) if isinstance(text, TypedCell) else ShownCell(text)
+    cell.saved = saved
+    return cell
+
+
+def _padded(cell: Any) -> Any:
+    """Return the value of a cell, with its zeros if it is a whole number in a format such as 00000."""
+    value = cell.value
+    if type(value) is int and value >= 0 and _ZEROS.fullmatch(cell.number_format):
+        return _shown(str(value).zfill(len(cell.number_format)), str(value))
+    return value
+
+
+def sheet_rows(path: str, name: str, merged: Mapping[tuple[int, int], int]) -> Iterator[Line]:
+    """Yield the number and the cells of each row of the sheet `name`, up to the last non-empty row.
+
+    A row with values of its own also gets those of the `merged` cells that reach into it from above.
+    """
     last = 0
+    above: dict[int, tuple[int, str]] = {}
     with Path(path).open("rb") as file, closing(_open_workbook(file, path)) as book:
         sheet = book[name]
         sheet.reset_dimensions()  # some programs write wrong ones
-        rows = enumerate(sheet.iter_rows(values_only=True), 1)
+        has_zeros = any(map(_ZEROS.fullmatch, book._number_formats))
+        values = (
+            (list(map(_padded, row)) for row in sheet.iter_rows()) if has_zeros else sheet.iter_rows(values_only=True)
+        )
+        rows = enumerate(values, 1)
         try:
             for number, cells in islice(rows, _MAX_ROWS):
                 if any(cell is not None for cell in cells):
                     yield from ((empty, []) for empty in range(last + 1, number))
-                    yield number, [_text(cell) for cell in cells]
+                    texts = [_text(cell) for cell in cells]
+                    if merged:
+                        above = {place: found for place, found in above.items() if found[0] >= number}
+                        for place, (_, text) in above.items():
+                            texts += [""] * (place + 1 - len(texts))
+                            texts[place] = texts[place] or _shown(text, "")
+                        ends = ((place, merged.get((number, place))) for place, text in enumerate(texts) if text)
+                        above |= {place: (end, texts[place]) for place, end in ends if end}
+                    yield number, texts
                     last = number
             has_more = next(rows, None)
         except (*_DAMAGED, MemoryError) as error:
@@ -72,8 +135,11 @@ def sheet_rows(path: str, name: str) -> Iterator[Line]:
         raise FileError(f"the sheet {name} has more than {_MAX_ROWS:,} rows")
 
 
-def sheet_names(path: str) -> list[str]:
-    """Return the names of a workbook's sheets. Raises `FileError` if the file is damaged or exceeds a size limit."""
+def choose_sheet(path: str, wanted: str | int | None, properties: Collection[str]) -> tuple[str, list[Note]]:
+    """Return the name of the `wanted` sheet, or else of the only sheet that has values, with notes.
+
+    Raises `FileError` if there are several, or if the file is damaged or exceeds a size limit.
+    """
     try:
         with ZipFile(path) as archive:
             excess = next(_exceeded_limits(archive), None)
@@ -82,7 +148,45 @@ def sheet_names(path: str) -> list[str]:
     if excess:
         raise FileError(f"{path}: {excess}. Save the data as CSV or Parquet")
     with Path(path).open("rb") as file, closing(_open_workbook(file, path)) as book:
-        return [sheet.title for sheet in book.worksheets]
+        if wanted is None:
+            return _only_sheet(book.worksheets, properties)
+        sheets: list[str] = [sheet.title for sheet in book.worksheets]
+    choices = {str(number): name for number, name in enumerate(sheets, 1)}
+    if isinstance(wanted, str):
+        choices |= {name.casefold(): name for name in sheets}
+    if str(wanted).casefold() not in choices:
+        raise FileError(f"the file has no sheet {wanted!r}, it has {', '.join(sheets)}")
+    return choices[str(wanted).casefold()], []
+
+
+def _only_sheet(sheets: Sequence[Any], properties: Collection[str]) -> tuple[str, list[Note]]:
+    if not sheets:
+        raise FileError("the file has no sheet with cells")
+    starts = {sheet: _first_rows(sheet) for sheet in sheets} if len(sheets) > 1 else {}
+    filled = [sheet for sheet, rows in starts.items() if rows]
+    shown = [sheet for sheet in filled if sheet.sheet_state == "visible"] or filled or sheets[:1]
+    if len(shown) > 1:
+        known = set(map(spelling_key, properties))
+
+        def fit(sheet: Any) -> tuple[int, int]:
+            rows = starts[sheet]
+            return max(count_known(row, known) for row in rows), sum(len(row) > 1 for row in rows)
+
+        names = ", ".join(repr(sheet.title) for sheet in shown)
+        text = f"the sheets {names} have values, and an import reads one. Name each that you want, such as"
+        raise FileError(text, "sheet", max(shown, key=fit).title)
+    hidden = [sheet.title for sheet in filled if sheet not in shown]
+    return shown[0].title, [Note(f"the hidden sheet {name} is not read. To read it", "sheet", name) for name in hidden]
+
+
+def _first_rows(sheet: Any) -> list[list[str]]:
+    """Return the filled cells of the first rows that have any. A damaged sheet counts as filled."""
+    sheet.reset_dimensions()
+    rows = ([str(cell) for cell in row if cell not in {None, ""}] for row in sheet.iter_rows(values_only=True))
+    try:
+        return list(islice(filter(None, islice(rows, _MAX_ROWS)), TITLE_ROWS))
+    except _DAMAGED:
+        return [[""]]
 
 
 def _exceeded_limits(archive: ZipFile) -> Iterator[str]:
@@ -149,19 +253,30 @@ def _format_cell(cell: Any) -> str:
 
 
 def find_sheet_header(
-    path: str, name: str, skip_lines: int | None, renamed: Mapping[str, str | None], columns: Sequence[object] | None
+    path: str, name: str, options: FileOptions, properties: Collection[str], merged: Mapping[tuple[int, int], int]
 ) -> Header:
     """Return the header of a sheet.
 
     If the detected header contains the names in `columns`, that header is returned. Otherwise, a given `columns` is
     taken as the names of the columns of a sheet without a header.
     """
-    if columns:
+    skip_lines = options.get("skip_lines")
+    renamed = options.get("rename") or {}
+    if columns := options.get("columns"):
         header = None
         with suppress(FileError):
-            header = find_sheet_header(path, name, skip_lines, renamed, None)
+            header = find_sheet_header(path, name, {**options, "columns": None}, properties, merged)
         if header and selects_from(header, columns, renamed):
             return header
         return Header(skip_lines or 0, listed_names(columns))
-    rows = (row for row in sheet_rows(path, name) if row[1] and row[0] > (skip_lines or 0))
-    return find_header(list(islice(rows, _SAMPLED_ROWS)), renamed, is_given=skip_lines is not None) or Header(1, [])
+    below = (row for row in sheet_rows(path, name, merged) if row[1] and row[0] > (skip_lines or 0))
+    rows = list(islice(below, _SAMPLED_ROWS))
+    header = find_header(rows, renamed, properties, is_given=skip_lines is not None) or Header(1, [])
+    lower = dict(rows).get(header.line + 1, [])
+    gaps = [name for name, cell in zip(header.names, lower, strict=False) if is_unnamed(name) and cell]
+    has_two_rows = gaps and any(isinstance(cell, ShownCell) and not cell.saved for cell in lower)
+    if has_two_rows and skip_lines is None and gaps[0] not in renamed and not is_unnamed(header.names[0]):
+        rows = [row for row in rows if row[0] > header.line]
+        found = find_header(rows, renamed, properties, is_given=True) or header
+        return found._replace(titles=[*header.titles, header.line])
+    return header

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import codecs
 import gzip
 import io
+import json
 import os
 import re
 import stat
@@ -34,13 +34,10 @@ _READ_AT_ONCE = 2**16
 _CHUNKS_AHEAD = 64
 _GZIP = b"\x1f\x8b"
 _ZIP = b"PK\x03\x04"
-_BYTE_ORDER_MARKS = (
-    (codecs.BOM_UTF8, "utf-8-sig"),
-    (codecs.BOM_UTF32_LE, "utf-32"),
-    (codecs.BOM_UTF32_BE, "utf-32"),
-    (codecs.BOM_UTF16_LE, "utf-16"),
-    (codecs.BOM_UTF16_BE, "utf-16"),
-)
+_MARKED = frozenset({"utf-8-sig", "utf-16", "utf-32"})
+"""The names that `json.detect_encoding` returns for a byte-order mark."""
+
+_OLD_ENCODINGS = ("cp1252", "cp1250", "cp1251", "cp850", "mac_roman", "gbk", "big5", "cp932", "cp949")
 _UNREADABLE = (EOFError, zlib.error, UnicodeDecodeError, MemoryError)
 _UNDECODED = re.compile("[\udc80-\udcff]")
 
@@ -166,18 +163,6 @@ class _QueueStream(io.RawIOBase):
         return size
 
 
-def _guess_encoding(start: bytes) -> str:
-    """Guess the encoding of a text without a byte-order mark from its first four bytes.
-
-    The result is UTF-16 if every second byte is NUL, and UTF-8 otherwise.
-    """
-    even = start[::2]
-    odd = start[1::2]
-    if len(start) == 4 and b"\0\0" in {even, odd} and even != odd:
-        return "utf-16-le" if odd == b"\0\0" else "utf-16-be"
-    return "utf-8"
-
-
 class InputText:
     """Decodes a file, and counts the lines and characters that were read.
 
@@ -186,9 +171,9 @@ class InputText:
     """
 
     def __init__(self, file: Bytes, encoding: str | None, *, is_strict: bool) -> None:
-        start = file.peek(4)
-        fallback = encoding or _guess_encoding(start[:4])
-        name = next((name for mark, name in _BYTE_ORDER_MARKS if start.startswith(mark)), fallback)
+        name = json.detect_encoding(file.peek(4)[:4])
+        if encoding and name not in _MARKED:
+            name = encoding
         try:
             self._text = io.TextIOWrapper(cast("Any", file), name, "surrogateescape", newline="")
         except LookupError:
@@ -249,7 +234,9 @@ class InputText:
     def _check(self, part: str) -> None:
         """Raise `FileError` if the text contains bytes that could not be decoded."""
         if found := _UNDECODED.search(part):
-            raise self._wrong_encoding(self.line + 1 + part.count("\n", 0, found.start()))
+            around = part[max(found.start() - 20, 0) : found.end() + 20]
+            word = max(re.findall(r"[\w\udc80-\udcff]+", around), key=lambda each: len(_UNDECODED.findall(each)))
+            raise self._wrong_encoding(self.line + 1 + part.count("\n", 0, found.start()), word)
 
     def _unreadable(self, error: Exception) -> FileError:
         if isinstance(error, UnicodeDecodeError):
@@ -258,8 +245,13 @@ class InputText:
             return FileError(f"not enough memory for line {self.line + 1}")
         return FileError(f"the packed file is damaged after line {self.line}: {error}")
 
-    def _wrong_encoding(self, line: int) -> FileError:
+    def _wrong_encoding(self, line: int, word: str = "") -> FileError:
         if self._encoding != "UTF-8":
             return FileError(f"line {line} is not {self._encoding}. Give the encoding of the file", "encoding", "utf-8")
-        advice = "Save the file as UTF-8 (in Excel: CSV UTF-8), or give its encoding"
-        return FileError(f"line {line} is not UTF-8. {advice}", "encoding", "cp1252")
+        content = word.encode("utf-8", "surrogateescape")
+        readings = {name: content.decode(name, "replace") for name in _OLD_ENCODINGS}
+        choices = [f"encoding={name!r} for {text!r}" for name, text in readings.items() if "\ufffd" not in text]
+        return FileError(
+            f"line {line} is not UTF-8. Save the file as UTF-8 (in Excel: CSV UTF-8), or give the encoding "
+            f"(--encoding) that spells this right: {', '.join(choices)}"
+        )

@@ -10,6 +10,7 @@ from weaviate._core.uuids import is_blank, is_uuid
 from weaviate.files.import_report import Note
 from weaviate.files.values.cell_formats import (
     LARGEST_INT,
+    MAY_BE_AMOUNT,
     TypedCell,
     decimal_mark,
     is_instant,
@@ -17,9 +18,11 @@ from weaviate.files.values.cell_formats import (
     needs_order,
     read_date,
     read_float,
+    shown_order,
+    split_amount,
 )
 from weaviate.files.values.column_names import is_pandas_index
-from weaviate.files.values.conversions import DATABASE_NULL, NULLS, NUMBER_TYPES, read_structure
+from weaviate.files.values.conversions import DATABASE_NULL, NO_VALUES, NUMBER_TYPES, is_bracketed, read_structure
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -37,6 +40,11 @@ _CODE_COLUMN = re.compile(
 
 _SHORTEST_NUMBER = re.compile(r"0|-?[1-9]\d{0,14}|-?(?:0|[1-9]\d{0,8})\.\d{0,5}[1-9]", re.ASCII)
 _UNLIKE_A_LIST = re.compile(r"^[+-]?0,|,0|,\d0$|\.\d{3},")
+_PADDED = re.compile(r"^ *0\d+ *$", re.MULTILINE)
+_SHORT_FRACTION = re.compile(r"\.[1-9](0?)$", re.MULTILINE)
+_UNLIKE_A_NUMBER = re.compile(r"[eE]\d|^\d+(?:(?:\.\d+){3}|(?: \d+)+)$|[1-9](?:\.?\d){17,}(?<!0)", re.MULTILINE)
+"""Finds codes such as 2E10, IP addresses, phone numbers, and more digits than a float holds."""
+
 _WHOLE_NUMBER = re.compile(r"0|-?[1-9]\d{0,14}", re.ASCII)
 
 
@@ -144,11 +152,19 @@ class ColumnSurvey:
 class CellSurvey:
     """Narrows down the data types that a column of strings can have, and records its decimal marks.
 
-    `data_type` is the type of the column's property, or None if the property does not exist yet.
+    `data_type` is the type of the column's property, or None if the property does not exist yet. `proves`: detect
+    the type of a new property though the user has not asked for it, and so only where no text can be meant.
     """
 
     def __init__(
-        self, name: str, data_type: str | None, options: Mapping[str, Any], *, is_key: bool, is_sheet: bool
+        self,
+        name: str,
+        data_type: str | None,
+        options: Mapping[str, Any],
+        *,
+        is_key: bool,
+        is_sheet: bool,
+        proves: bool = False,
     ) -> None:
         self.name = name
         self.is_new = data_type is None
@@ -156,13 +172,28 @@ class CellSurvey:
         self.null_lines: dict[str, int] = {}
         self.marks: dict[str, tuple[int, str]] = {}
         """The line and the cell of the first number with each decimal mark: ".", ",", or "?" for ambiguous."""
+        self.orders: dict[str, tuple[int, str]] = {}
+        """The line and the cell of the first date with each `shown_order`."""
+        self.list_marks: dict[str, tuple[int, str]] = {}
+        """The line and the cell of the first list with each separator. "" is for any cell that is not JSON."""
+        self.has_json = False
+        self.has_bare_thousands = False
+        """True if an amount without a currency sign, such as 1.200, is among those with one."""
+        self.currencies: set[str] = set()
+        """The currency signs of the numbers. "" is for other numbers that need `split_amount`."""
         self._data_type = data_type
         self._is_key = is_key
         self._is_sheet = is_sheet
-        self._reads_strings = bool(options.get("detect_types")) and not _CODE_COLUMN.search(name)
+        self.needs_proof = proves and self.is_new and not (is_key or "version" in name.lower())
+        self.padded: tuple[int, str] | None = None
+        """The line and the cell of the first number with a leading zero, in a number property."""
+        self._fractions: set[bool] = set()  # False for one such as .9, and True for one such as .10
+        self._reads_strings = bool(options.get("detect_types") or self.needs_proof) and not _CODE_COLUMN.search(name)
         detects = self.is_new and (self._reads_strings or is_sheet or is_pandas_index(name))
         tests: dict[str, Callable[[str], bool]] = {**_TESTS, "date": partial(_is_date, options.get("date_order"))}
         self._tests = tests if detects and (is_sheet or not is_key) else {}
+        if self.needs_proof and self._tests:
+            self._tests = {"boolean": lambda cell: cell.lower() in {"true", "false"}, "date": tests["date"]}
         self._number_marks: set[str] = set()  # the decimal marks with which all cells so far are numbers
         if detects:
             self._number_marks = {"."} if is_sheet else {".", ","}
@@ -189,20 +220,57 @@ class CellSurvey:
             if null not in self.null_lines and null in cells:
                 self.null_lines[null] = lines[cells.index(null)]
         if self.is_number:
+            if MAY_BE_AMOUNT.search("".join(cells)):
+                cells = list(map(self._bare, cells))
             self._find_marks(lines, cells)
+            if self._data_type and not self.padded and _PADDED.search("\n".join(cells)):
+                self.padded = next((pair for pair in zip(lines, cells, strict=True) if _PADDED.search(pair[1])), None)
+        if self._data_type and self._data_type.endswith("[]") and self._data_type != "object[]":
+            self._find_list_marks(lines, cells)
         if self._tests or self._number_marks:
-            filled = [cell for cell in cells if (text := cell.strip()) and text.lower() not in NULLS]
+            filled = [cell for cell in cells if (text := cell.strip()) and text.lower() not in NO_VALUES]
             self._has_values |= bool(filled)
             if self._is_sheet:
                 self._narrow_sheet(filled)
             self._narrow([cell.strip() for cell in filled])
+        if self.is_date:
+            for line, cell in zip(lines, cells, strict=True):
+                if cell and (order := shown_order(cell)) not in self.orders and cell.strip().lower() not in NO_VALUES:
+                    self.orders[order] = line, cell.strip()
+
+    @property
+    def is_date(self) -> bool:
+        """Return True if the column is read as dates, or may be."""
+        return self._data_type == "date" or "date" in self._tests
+
+    def rule_out_dates(self) -> None:
+        self._tests.pop("date", None)
+
+    def _bare(self, cell: str) -> str:
+        """Return a cell without its currency sign, and record that. A new column with two signs is no number."""
+        if not MAY_BE_AMOUNT.search(cell):
+            self.has_bare_thousands |= "." in cell and decimal_mark(cell) == "?"
+            return cell
+        sign, text = split_amount(cell)
+        self.currencies.add(sign)
+        if len(self.currencies - {""}) > 1:
+            self._number_marks.clear()
+        return text
+
+    def _find_list_marks(self, lines: Sequence[int], cells: Sequence[str]) -> None:
+        for line, cell in zip(lines, cells, strict=True):
+            if is_bracketed(cell):
+                self.has_json = True
+            elif cell.strip():
+                for mark in ("", *filter(cell.__contains__, "|;,")):
+                    self.list_marks.setdefault(mark, (line, cell.strip()))
 
     def _narrow_sheet(self, cells: list[str]) -> None:
         """Rule out data types because of an Excel column's text cells.
 
         A text cell such as "12" or "2.5" does not rule out numbers.
         """
-        texts = [cell for cell in cells if type(cell) is not TypedCell]
+        texts = [cell for cell in cells if not isinstance(cell, TypedCell)]
         self._has_typed_cells |= len(texts) < len(cells)
         if texts and (self._is_key or not self._reads_strings):
             self._tests = {name: test for name, test in self._tests.items() if name.endswith("[]")}
@@ -213,19 +281,27 @@ class CellSurvey:
 
     def _narrow(self, cells: list[str]) -> None:
         """Rule out each data type that can't hold all of these cells."""
-        self._tests = {name: test for name, test in self._tests.items() if all(map(test, cells))}
+        distinct = set(cells)
+        self._tests = {name: test for name, test in self._tests.items() if all(map(test, distinct))}
         if "," in self._number_marks:
             with_commas = [cell for cell in cells if "," in cell]
             self._surplus_of_commas += 2 * len(with_commas) - len(cells)
             self._is_unlike_a_list = self._is_unlike_a_list or any(map(_UNLIKE_A_LIST.search, with_commas))
-        if not self._number_marks or all(map(_WHOLE_NUMBER.fullmatch, cells)):
+        if not self._number_marks or all(map(_WHOLE_NUMBER.fullmatch, distinct)):
             return
+        if self.needs_proof:
+            text = "\n".join(distinct)
+            self._fractions |= {bool(zero) for zero in _SHORT_FRACTION.findall(text)}
+            if len(self._fractions) == 2 or _UNLIKE_A_NUMBER.search(text):  # 1.9 and 1.10 are versions
+                self._number_marks.clear()
         if self._is_sheet and all(map(_is_float, cells)):
             self._has_fraction["."] |= any(abs(float(cell)) > LARGEST_INT for cell in cells)
         elif self._is_sheet or self._is_key:
             self._number_marks.clear()
         else:
-            self._number_marks = {mark for mark in self._number_marks if all(is_number(cell, mark) for cell in cells)}
+            self._number_marks = {
+                mark for mark in self._number_marks if all(is_number(cell, mark) for cell in distinct)
+            }
         for mark in self._number_marks:
             self._has_fraction[mark] |= any(mark in cell or "e" in cell or "E" in cell for cell in cells)
 
@@ -233,7 +309,7 @@ class CellSurvey:
         """Record the first number with each decimal mark in `marks`."""
         for line, cell in zip(lines, cells, strict=True):
             is_new = ("." in cell and "." not in self.marks) or ("," in cell and "," not in self.marks)
-            if is_new and type(cell) is not TypedCell and (mark := decimal_mark(cell)):
+            if is_new and not isinstance(cell, TypedCell) and (mark := decimal_mark(cell)):
                 self.marks.setdefault(mark, (line, cell.strip()))
 
     @property
@@ -271,7 +347,7 @@ class CellSurvey:
     def fits(self, data_type: str, decimal: str, cell: str) -> bool:
         """Return True if a cell that the survey did not see is valid for the detected `data_type`."""
         text = cell.strip()
-        if not text or text.lower() in NULLS:
+        if not text or text.lower() in NO_VALUES:
             return True
         if data_type not in NUMBER_TYPES:
             return self._tests.get(data_type, is_instant)(text)
@@ -285,7 +361,9 @@ class CellSurvey:
         `first` is the first cell of the column.
         """
         if self._needs_decimal:
-            return Note(f"{self.name} is a text. If {self.quoted(',')} is a number", "decimal", ",")
+            mark = "," if "," in self.marks else "?"
+            text = f"{self.name} is a text. If {self.quoted(mark)} is a number"
+            return Note(text, "decimal", ",") if mark == "," else Note(f"{text}, give its mark, ',' or", "decimal", ".")
         if first and needs_order(first):
             return Note(f"{self.name} is a text. If {first} is a date, give its order, dmy or", "date_order", "mdy")
         return None
@@ -300,10 +378,14 @@ def _is_float(cell: str) -> bool:
 
 
 def _is_date(order: str | None, cell: str) -> bool:
-    try:
-        return not cell.isdigit() and bool(read_date(cell, order))
+    try:  # 2004-05 may be a season
+        return len(cell) > 7 and not cell.isdigit() and bool(read_date(cell, order or _any_order(cell)))
     except ValueError:
         return False
+
+
+def _any_order(cell: str) -> str:
+    return "mdy" if shown_order(cell).endswith("mdy") else "dmy"
 
 
 def _list_test(kinds: tuple[type, ...]) -> Callable[[str], bool]:

@@ -1,4 +1,4 @@
-"""Decides whether numbers use a decimal point or a decimal comma, including ambiguous numbers such as 1.200."""
+"""Decides how each column spells its values: the decimal mark, the order of day and month, and the list separator."""
 
 from __future__ import annotations
 
@@ -13,6 +13,8 @@ if TYPE_CHECKING:
 
     from weaviate.files.sources.base_source import Source
     from weaviate.files.values.column_survey import CellSurvey
+
+_ORDERS = frozenset({"dmy", "mdy"})
 
 
 class DecimalMarks:
@@ -49,9 +51,13 @@ class DecimalMarks:
             return
         has_points = any("." in column.marks and column.is_number for column in columns)
         for column in columns:
-            may_be_texts = has_points or (self._separator == "," and column.may_be_lists)
+            may_have_lists = self._separator == "," or (column.needs_proof and self._separator != ";")
+            may_be_texts = has_points or (may_have_lists and column.may_be_lists)
             if column.is_new and "," in column.marks and may_be_texts:
-                _check_commas(column, columns)
+                if not column.needs_proof:
+                    _check_commas(column, columns)
+                column.keep_text()
+            elif column.needs_proof and {".", ","} <= column.marks.keys():
                 column.keep_text()
         numbers = [column for column in columns if column.marks and column.is_number]
         self._own_marks = {column: mark for column in numbers if (mark := self._own_mark(column))}
@@ -79,12 +85,16 @@ class DecimalMarks:
             )
         if "." in found:
             return "."
-        return "," if found else None
+        is_mixed = column.currencies and column.has_bare_thousands  # 1.200 beside 3,50 € was 1.2 up to 0.23.0
+        return "," if found and not is_mixed else None
 
     def _decide_unclear(self, column: CellSurvey) -> None:
         """Choose the mark of a column with an ambiguous number such as 1.200, or raise `FileError` to ask the user."""
         cell = column.marks["?"][1]
         quoted = column.quoted("?")
+        if column.needs_proof and (len(column.marks) > 1 or not self._mark_of_other_columns(cell, is_int=False)):
+            column.keep_text()
+            return
         mark = None if len(column.marks) > 1 else self._infer_mark(cell, is_int=column.is_int)
         if mark:
             self._marks[column.name] = mark
@@ -96,16 +106,16 @@ class DecimalMarks:
                 f"{column.name} is {quoted}: is the {cell[-4]} a decimal mark, or is this more than thousand? "
                 f"Give the decimal mark of the {'file' if self._source.is_file else 'rows'}",
                 "decimal",
-                "," if self._suggests_commas else ".",
+                "," if self._suggests_commas or (column.is_int and "." in cell) else ".",
             )
 
     def _infer_mark(self, cell: str, *, is_int: bool) -> str | None:
         """Infer the decimal mark for an ambiguous number from the other columns and the separator, or return None."""
         if mark := self._mark_of_other_columns(cell, is_int=is_int):
             return mark
-        may_be_point = "." in cell and not self._suggests_commas
-        is_alone = is_int and not (self._own_marks or self._separator)  # as in Excel, whose number cells show no mark
-        return "." if may_be_point or is_alone else None
+        if is_int:  # 12.000 may be 12 from a database, but with a decimal comma it is written 12,000 only beside ;
+            return "." if "," in cell and not self._suggests_commas else None
+        return "." if "." in cell and not self._suggests_commas else None
 
     def _mark_of_other_columns(self, cell: str, *, is_int: bool) -> str | None:
         """Return the decimal mark that the other numeric columns share, or None if it is not reliable.
@@ -183,3 +193,62 @@ def _check_commas(column: CellSurvey, columns: Sequence[CellSurvey]) -> None:
             "decimal",
             ",",
         )
+
+
+def date_orders(columns: Sequence[CellSurvey]) -> dict[str, str]:
+    """Return the order of day and month for each column whose dates show it, or else the other columns do.
+
+    Where it stays open, a new column becomes a text, and a date property raises `FileError`. Dates with points are day
+    first, as in all released versions, so a column that disproves that is open.
+    """
+    dates = [column for column in columns if column.is_date]
+    shown = {order for column in dates for order in column.orders} & _ORDERS
+    orders: dict[str, str] = {}
+    for column in dates:
+        found = column.orders.keys() - {""}
+        with_points = {order for order in found if order.startswith(".")}
+        fitting = found & _ORDERS or (shown if "?" in found else {"dmy"})
+        if with_points:
+            fitting = {"mdy"} if ".mdy" in found and ".dmy" not in found else {"dmy"}
+            if fitting == {"mdy"} and ".?" in found:
+                fitting = set()
+        if (found != with_points and with_points) or (column.is_new and {".dmy", ".mdy"} <= found):
+            column.rule_out_dates()
+        elif len(fitting) == 1:
+            (orders[column.name],) = fitting
+        elif column.is_new:
+            column.rule_out_dates()
+        elif with_points or "" not in column.orders:  # among other dates, only the rows of these fail
+            raise _unclear_order(column)
+    return orders
+
+
+def _unclear_order(column: CellSurvey) -> FileError:
+    """Return the error that offers both orders. It suggests neither, because a wrong one is stored in silence."""
+    cells = (f"{cell} in line {line}" for order, (line, cell) in column.orders.items() if order.strip(".="))
+    return FileError(
+        f"{column.name} is {' and '.join(cells)}. Give the order (--date-order): date_order='dmy' if the day comes "
+        "first, or date_order='mdy' if the month does"
+    )
+
+
+def currency(column: CellSurvey) -> str | None:
+    """Return the `currency` of a column's `Notation`."""
+    signs = column.currencies - {""}
+    return signs.pop() if len(signs) == 1 else "" if column.currencies else None
+
+
+def list_separator(column: CellSurvey) -> str | None:
+    """Return the `list_separator` of a column's `Notation`. Raises `FileError` for commas and semicolons.
+
+    Names have those too, as in `Smith, Ann`. In a column with JSON, any other cell is a mistake.
+    """
+    if column.has_json or not column.list_marks:
+        return None
+    if unclear := [mark for mark in ";," if mark in column.list_marks]:
+        line, cell = column.list_marks[unclear[0]]
+        text = (
+            f"{column.name} is {cell[:80]!r} in line {line}. Give the text between the items of lists, '' for none, or"
+        )
+        raise FileError(text, "list_separator", "|" if "|" in column.list_marks and unclear == [","] else unclear[0])
+    return "|"

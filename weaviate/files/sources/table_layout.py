@@ -1,23 +1,35 @@
-"""Finds the header of a table, which may come after title lines or comments."""
+"""Finds the header of a table, which may come after titles or comments, and totals or notes below the table."""
 
 from __future__ import annotations
 
+import re
 from collections import Counter
-from typing import TYPE_CHECKING, NamedTuple
+from contextlib import suppress
+from math import isclose
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.hints import did_you_mean
 from weaviate.files.import_report import FileError, Note
-from weaviate.files.values.cell_formats import looks_like_value
-from weaviate.files.values.column_names import is_unnamed, listed_names, name_key
+from weaviate.files.values.cell_formats import looks_like_value, read_float, split_amount
+from weaviate.files.values.column_names import is_unnamed, listed_names, name_key, spelling_key
+from weaviate.files.values.conversions import NULLS
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping, Sequence
+    from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 
 Line = tuple[int, list[str]]
 """The number of a line and its cells."""
 
 _TITLE_WIDTH = 3
 """In a table with at least this many columns, a line with only one non-empty cell is a title and not a header."""
+
+TITLE_ROWS = 30
+"""The header is looked for among this many rows."""
+
+_TOTAL = re.compile(
+    r"(grand |sub)?(totals?|totale|totaal|sum|summe|gesamt(summe|ergebnis)?|итого|合计|合計):?", re.IGNORECASE
+)
+_NOTE = re.compile(r"(notes?|sources?|quelle|(generated|exported)( on| at| by)?):|©", re.IGNORECASE)
 
 
 class Header(NamedTuple):
@@ -31,10 +43,16 @@ class Header(NamedTuple):
     titles: Sequence[int] = ()
     """The numbers of the lines above the header that were skipped as titles."""
     notes: Sequence[Note] = ()
+    cells: Sequence[str] = ()
+    """The header as the file has it."""
+    rival: int = 0
+    """A later line that looks more like the header, or 0."""
 
 
-def find_header(rows: Sequence[Line], renamed: Collection[str], *, is_given: bool) -> Header | None:
-    """Return the header from the first row that is not a title, or None if all rows are empty.
+def find_header(
+    rows: Sequence[Line], renamed: Collection[str], properties: Collection[str], *, is_given: bool
+) -> Header | None:
+    """Return the row that names the `properties`, or the first that is not a title, or None if all rows are empty.
 
     `renamed` are the columns that the user renames. `is_given` is True if the user has said that the first row is the
     header. Raises `FileError` if it is unclear which row is the header.
@@ -42,15 +60,20 @@ def find_header(rows: Sequence[Line], renamed: Collection[str], *, is_given: boo
     filled = [(line, cells) for line, cells in rows if any(cell.strip() for cell in cells)]
     if not filled:
         return None
+    known = set(map(spelling_key, properties))
+    counts = [count_known(cells, known) for _, cells in filled[:TITLE_ROWS]]
+    best = counts.index(max(counts))
+    if best and not is_given and counts[best] > max(1, 2 * max(counts[:best])):
+        return _header(*filled[best], renamed, [above for above, _ in filled[:best]])
     width = Counter(len(cells) for _, cells in filled).most_common(1)[0][0]
     width = max(_used_width(cells) for _, cells in filled if len(cells) == width)
     for line, cells in filled:
-        filled_cells = sum(1 for cell in cells if cell.strip())
-        is_title = filled_cells == 1 and (len(cells) < width or width >= _TITLE_WIDTH)
+        is_title = _count_filled(cells) == 1 and (len(cells) < width or width >= _TITLE_WIDTH)
         if is_given or (len(cells) >= width and not is_title):
             if not is_given:
                 _refuse_row_of_values(line, cells, renamed, filled)
-            return _header(line, cells, renamed, [above for above, _ in filled if above < line])
+            header = _header(line, cells, renamed, [above for above, _ in filled if above < line])
+            return header._replace(rival=_rival(cells[:width], [row for row in filled if row[0] > line]))
         if not is_title:
             other, wide = next((line, cells) for line, cells in filled if _used_width(cells) >= width)
             raise FileError(
@@ -61,6 +84,30 @@ def find_header(rows: Sequence[Line], renamed: Collection[str], *, is_given: boo
             )
     line, cells = filled[0]
     return _header(line, cells, renamed, [])
+
+
+def _rival(header: Sequence[str], below: Sequence[Line]) -> int:
+    """Return the first full line below a header if it has only names, and the header is short or numbers follow."""
+    width = len(header)
+    full = (index for index, (_, cells) in enumerate(below[:TITLE_ROWS]) if _count_filled(cells) >= width)
+    if (index := next(full, None)) is None:
+        return 0
+    line, names = below[index]
+    if len(set(names[:width])) < width or any(name.strip()[:1].isdigit() for name in names):
+        return 0
+    rest = [cells for _, cells in below[index + 1 :] if len(cells) >= width and cells != names]
+    columns = [[cell.strip() for cell in column if cell.strip()] for column in zip(*rest, strict=False)]
+    above_numbers = [
+        name
+        for name, values in zip(names, columns, strict=False)
+        if len(values) > 1 and all(map(looks_like_value, values))
+    ]
+    are_names = all(name.strip()[:1].isalpha() and name.strip().lower() not in NULLS for name in above_numbers)
+    return line if are_names and (not header[-1].strip() or (index == 0 and len(above_numbers) > 1)) else 0
+
+
+def _count_filled(cells: Sequence[str]) -> int:
+    return sum(1 for cell in cells if cell.strip())
 
 
 def selects_from(header: Header, listed: Sequence[object], renamed: Mapping[str, str | None]) -> bool:
@@ -92,6 +139,11 @@ def selects_from(header: Header, listed: Sequence[object], renamed: Mapping[str,
     return False
 
 
+def count_known(cells: Sequence[str], known: Collection[str]) -> int:
+    """Count the properties that a row names. `known` has the `spelling_key` of each property."""
+    return len({spelling_key(cell.strip()) for cell in cells if len(cell) < 256}.intersection(known)) if known else 0
+
+
 def _used_width(cells: Sequence[str]) -> int:
     """Return the number of cells, not counting empty cells at the end."""
     return max((index for index, cell in enumerate(cells, 1) if cell.strip()), default=0)
@@ -119,7 +171,7 @@ def _header(line: int, cells: Sequence[str], renamed: Collection[str], titles: S
     """Return the header with these cells, in which repeated names are numbered."""
     names = _names(cells, renamed)
     numbered = numbered_repeats(names)
-    return Header(line, numbered, titles, notes_on_repeats(names, numbered))
+    return Header(line, numbered, titles, notes_on_repeats(names, numbered), cells)
 
 
 def _names(cells: Sequence[str], renamed: Collection[str]) -> list[str]:
@@ -166,3 +218,65 @@ def notes_on_repeats(names: Sequence[str], numbered: Sequence[str]) -> list[Note
 def column_number(index: int) -> str:
     """Return the name for an unnamed column at a position that counts from 1, such as `column 3`."""
     return f"column {index}"
+
+
+def repeats_header(cells: Sequence[str], header: Sequence[str]) -> bool:
+    """Return True for the header of another file that was joined to this one. It may start with a byte-order mark."""
+    return len(header) > 1 and cells[1:] == header[1:] and cells[0].strip('\ufeff"') == header[0]
+
+
+def with_footer(chunks: Iterable[list[tuple[int, Any]]], count: int) -> Iterator[list[tuple[int, Any]]]:
+    """Yield the same rows, with None in place of the cells of the last `count` rows that are not empty."""
+    held: list[tuple[int, Any]] = []
+    for some in chunks:
+        held += some
+        filled = [index for index, (_, cells) in enumerate(held) if cells.__class__ is not list or _count_filled(cells)]
+        if len(filled) >= count and (end := filled[-count]):
+            yield held[:end]
+            held = held[end:]
+    if held:
+        yield [(line, None) for line, _ in held]
+
+
+def footer_of(last: Sequence[Line], read_rows: Callable[[], Iterable[Line]]) -> Sequence[Line]:
+    """Return those of the `last` rows of a table that seem to be a total or notes. `read_rows` reads all rows again."""
+    start = len(last)
+    for index in range(len(last) - 1, 0, -1):
+        cells = last[index][1]
+        if _count_filled(cells) != 1:
+            break
+        is_apart = index > 1 and _has_gap(last[index - 1], last[index]) and not _has_gap(*last[index - 2 : index])
+        if is_apart or _NOTE.match("".join(cells).strip()):
+            start = index
+    if all(_count_filled(cells) == 1 for _, cells in last):  # a list
+        start = len(last)
+    if start > 2 and _is_total(last[start - 1], last[start - 2], read_rows):
+        start -= 1
+    return last[start:]
+
+
+def _has_gap(above: Line, below: Line) -> bool:
+    return below[0] - above[0] - "".join(above[1]).count("\n") > 1
+
+
+def _is_total(row: Line, above: Line, read_rows: Callable[[], Iterable[Line]]) -> bool:
+    """Return True for a row that is called a total and has a column's sum, or that has no label and only sums."""
+    line, cells = row
+    has_label = any(_TOTAL.fullmatch(cell.strip()) for cell in cells)
+    stands_out = _count_filled(cells) > 1 or _has_gap(above, row)  # one number may be a sum by chance
+    if not has_label and (cells[0].strip() or not above[1][0].strip() or not stands_out):
+        return False
+    totals = {(place, mark): _number(cell, mark) for place, cell in enumerate(cells) for mark in ".,"}
+    sums = {key: 0.0 for key, total in totals.items() if total}
+    for number, other in read_rows() if sums else ():
+        if number < line and not any(_TOTAL.fullmatch(cell.strip()) for cell in other):
+            for place, mark in sums:
+                sums[place, mark] += _number(other[place], mark) if place < len(other) else 0
+    summed = {key[0] for key, found in sums.items() if isclose(found, totals[key], rel_tol=1e-4)}
+    return bool(summed) and (has_label or len(summed) == _count_filled(cells))
+
+
+def _number(cell: str, decimal: str) -> float:
+    with suppress(ValueError):
+        return read_float(split_amount(cell)[1], decimal)
+    return 0
