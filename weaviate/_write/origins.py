@@ -55,6 +55,10 @@ def _keep_own_vectors(target: Target, write: Write) -> Flow[None]:
     definition = yield from target.definition()
     known = omit(vectors_by_name(definition) or {UNNAMED: {}}, *dropped_vectors(definition))
     lacking = write.lacks([name for name, each in known.items() if module_of(each) == "none"], definition)
+    embeds = target.connection.embeds
+    if embeds and (declared := (yield from embeds.find(target.connection, target.class_name, target.model))):
+        # These are computed from the texts that are written. A vector that was read may be that of a former text.
+        lacking = [name for name in lacking if not any(name in vector.names for vector in declared.vectors)]
     if not lacking:
         return
     vectors = read_vectors(write.given) if is_read else {}

@@ -104,8 +104,9 @@ STALE_VECTOR = Rule("stale-vector", {"patch"}, marks.NONE | marks.BLANK | marks.
 
 def _refuse_kept_embedding(target: Target, write: Write) -> Flow[None]:
     """Only an `Embed` tells what an own vector is made of. A blank text gets no vector, so the old one would stay."""
-    for name, source in (target.embedded or {}).items():
-        if source in write.values and is_blank(write.values[source]) and name not in write.vectors:
+    for name, sources in (target.embedded or {}).items():
+        source = next((each for each in sources if each in write.values), None)
+        if source and all(is_blank(write.values.get(each)) for each in sources) and name not in write.vectors:
             stored = vectors_of((yield from target.stored(write)) or {})
             if name in stored or (name == UNNAMED and len(stored) == 1):
                 raise Refusal(

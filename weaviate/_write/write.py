@@ -96,8 +96,8 @@ class Target:
     """The class, if the caller has looked it up."""
     gets_vectors_later: bool = False
     """True in an import that names its vectors, because `Embed` runs after the rules."""
-    embedded: Mapping[str, str] | None = None
-    """The property that an `Embed` of the call reads, by the name of its vector."""
+    embedded: Mapping[str, Collection[str]] | None = None
+    """The properties that an `Embed` of the call reads, by the name of its vector."""
 
     @property
     def has_server_faults(self) -> bool:

@@ -59,7 +59,9 @@ class QuerySettings:
     send: SendQuery | None = None
 
     @classmethod
-    def of(cls, config: Config, query_types: ModuleType | None, send: SendQuery, catalog: Catalog) -> QuerySettings:
+    def of(
+        cls, config: Config, query_types: ModuleType | None, send: SendQuery, catalog: Catalog, *, embeds: bool = False
+    ) -> QuerySettings:
         """Return the settings for a client's `Config` and its `query_types`, which replace the built-in tables."""
         level = config.validation
         tables = None if query_types is None else cast("QueryTables", query_types.tables)
@@ -68,7 +70,7 @@ class QuerySettings:
         if level == "schema":
             from weaviate.gql.validation import SchemaCheck
 
-            validation = SchemaCheck(catalog)
+            validation = SchemaCheck(catalog, embeds=embeds)
         return cls(checker, config.raise_graphql_errors, validation, send)
 
 

@@ -64,7 +64,8 @@ def run_check(args: Namespace) -> int:
     classes = _classes(args)
     project = Project(paths)
     has_tenant = any("with_options(" in text for text in project.texts.values())
-    check = ProjectCheck(project, Judge(classes, has_tenant, project.defined_properties))
+    embeds = any("embed=" in text for text in project.texts.values())
+    check = ProjectCheck(project, Judge(classes, has_tenant, project.defined_properties, embeds))
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")  # Python's, about the files that it parses
         check.check_models()

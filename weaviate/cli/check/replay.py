@@ -64,11 +64,13 @@ class Judge:
     """Validates built queries against the schema and the translation to search messages, and caches the results.
 
     `may_have_tenant` is True if the program may set a tenant on a client, so a missing tenant is not an error.
+    `may_embed` is True if it may pass `embed` to a client, so `nearText` needs no vectorizer.
     """
 
     classes: ServerClasses | None = None
     may_have_tenant: bool = False
     defined_properties: frozenset[str] = frozenset()
+    may_embed: bool = False
     _known: dict[str, tuple[list[str], list[str]]] = field(default_factory=dict[str, Any])
 
     def errors(self, query: Any, *, is_complete: bool) -> list[str]:
@@ -86,7 +88,7 @@ class Judge:
     def _errors(self, document: DocumentNode) -> tuple[list[str], list[str]]:
         found = [*cursor_errors(document)]
         if self.classes is not None:
-            found += self.classes.errors(document)
+            found += self.classes.errors(document, embeds=self.may_embed)
             found += name_errors(document, self.classes.definitions, self.defined_properties)
         sure = [error for error in found if "use with_tenant" not in error]
         others = [] if self.may_have_tenant else [error for error in found if error not in sure]

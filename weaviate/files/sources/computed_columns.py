@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import properties_by_name
-from weaviate.batch.embed import text_name
+from weaviate._server.embed import text_names
 from weaviate.data.computed_fields import computed_columns, takes_computed
 from weaviate.files.values.column_names import ColumnNames
 
@@ -43,7 +43,7 @@ class ComputedColumns:
         names = ColumnNames([column], properties_by_name(self._found.definition or {}), roles, is_file=False)
         if names.vectors_of(column) or (column == "vectors" and request.vector is None):
             return True
-        texts = filter(None, map(text_name, request.given_vectors.embeds.values()))
+        texts = [name for embed in request.given_vectors.embeds.values() for name in text_names(embed)]
         paths = [*texts, *(name for name in roles.all_columns() if name != roles.uuid)]
         named = [str(path).partition(".")[0] for path in paths]
         if any(roles.column_for(name, [column]) == column for name in named):

@@ -6,7 +6,7 @@
 
 from collections.abc import Sequence
 from os import PathLike
-from typing import Any, Unpack, overload
+from typing import Any, Literal, Unpack, overload
 from weaviate import responses
 from weaviate.aio import batch, data
 from weaviate.batch import crud_batch
@@ -77,56 +77,64 @@ class Batch(crud_batch.Batch[Usable_contra]):
     @overload
     def import_objects(
         self: Batch[NeedsNoTenant], objects: Objects, class_name: str | type[Typed], *,
-        uuid: UuidSource | Selectable[Typed] = None, vector: VectorSource = None, tenant: str | None,
-        progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
-        if_exists: IfExists | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult: ...
-    @overload
-    def import_objects(
-        self: Batch[NeedsNoTenant], objects: Objects, class_name: str | type[Untenanted], *,
-        uuid: UuidSource | Selectable[Untenanted] = None, vector: VectorSource = None, tenant: str | None = None,
-        progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
-        if_exists: IfExists | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult: ...
-    @overload
-    def import_objects(
-        self, objects: Objects, class_name: str | type[Usable_contra], *, uuid: UuidSource = None,
-        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        uuid: UuidSource | Selectable[Typed] | Sequence[str | Selectable[Typed]] = None, vector: VectorSource = None,
+        tenant: str | None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists | None = None, raise_on_error: bool | None = None,
+        delete_missing: Where | AnyDict | Condition[Typed] | Literal['all'] | None = None,
         **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     def import_objects(
+        self: Batch[NeedsNoTenant], objects: Objects, class_name: str | type[Untenanted], *,
+        uuid: UuidSource | Selectable[Untenanted] | Sequence[str | Selectable[Untenanted]] = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists | None = None, raise_on_error: bool | None = None,
+        delete_missing: Where | AnyDict | Condition[Untenanted] | Literal['all'] | None = None,
+        **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+    @overload
+    def import_objects(
+        self, objects: Objects, class_name: str | type[Usable_contra], *, uuid: UuidSource | Sequence[str] = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists | None = None, raise_on_error: bool | None = None,
+        delete_missing: Where | AnyDict | Literal['all'] | None = None, **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+    @overload
+    def import_objects(
         self: Batch[MultiTenant], objects: Objects, class_name: str | type[Typed], *,
-        uuid: UuidSource | Selectable[Typed] = None, vector: VectorSource = None, tenant: str | None = None,
-        progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
-        if_exists: IfExists | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
+        uuid: UuidSource | Selectable[Typed] | Sequence[str | Selectable[Typed]] = None, vector: VectorSource = None,
+        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists | None = None, raise_on_error: bool | None = None,
+        delete_missing: Where | AnyDict | Condition[Typed] | Literal['all'] | None = None,
+        **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     def update_objects(
         self: Batch[NeedsNoTenant], class_name: str | type[A], changes: AnyDict | A | Objects, *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
-        uuid: UuidSource | Selectable[A] = None, tenant: str | None, **options: Unpack[_UpdateOptions],
+        uuid: UuidSource | Selectable[A] | Sequence[str | Selectable[A]] = None, tenant: str | None,
+        **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
     def update_objects(
         self: Batch[NeedsNoTenant], class_name: str | type[A], changes: Objects, *,
-        uuid: UuidSource | Selectable[A] = None, **options: Unpack[_UpdateOptions],
+        uuid: UuidSource | Selectable[A] | Sequence[str | Selectable[A]] = None, **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
     def update_objects(
         self: Batch[NeedsNoTenant], class_name: str | type[Untenanted], changes: AnyDict | Untenanted | Objects, *,
         where: Where | AnyDict | Condition[Untenanted] | None = None, exact: bool | None = None,
-        all_objects: bool = False, uuid: UuidSource | Selectable[Untenanted] = None, tenant: str | None = None,
-        **options: Unpack[_UpdateOptions],
+        all_objects: bool = False,
+        uuid: UuidSource | Selectable[Untenanted] | Sequence[str | Selectable[Untenanted]] = None,
+        tenant: str | None = None, **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
     def update_objects(
         self: Batch[MultiTenant], class_name: str | type[A], changes: AnyDict | A | Objects, *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
-        uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
-        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
+        uuid: UuidSource | Selectable[A] | Sequence[str | Selectable[A]] = None, vector: VectorSource = None,
+        upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
+        progress: bool | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     def delete_objects(
@@ -407,56 +415,64 @@ class AsyncBatch(batch.AsyncBatch[Usable_contra]):
     @overload
     async def import_objects(
         self: AsyncBatch[NeedsNoTenant], objects: AsyncObjects, class_name: str | type[Typed], *,
-        uuid: UuidSource | Selectable[Typed] = None, vector: VectorSource = None, tenant: str | None,
-        progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
-        if_exists: IfExists | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult: ...
-    @overload
-    async def import_objects(
-        self: AsyncBatch[NeedsNoTenant], objects: AsyncObjects, class_name: str | type[Untenanted], *,
-        uuid: UuidSource | Selectable[Untenanted] = None, vector: VectorSource = None, tenant: str | None = None,
-        progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
-        if_exists: IfExists | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
-    ) -> ImportResult: ...
-    @overload
-    async def import_objects(
-        self, objects: AsyncObjects, class_name: str | type[Usable_contra], *, uuid: UuidSource = None,
-        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        uuid: UuidSource | Selectable[Typed] | Sequence[str | Selectable[Typed]] = None, vector: VectorSource = None,
+        tenant: str | None, progress: bool | None = None, total: int | None = None,
         objects_per_minute: float | None = None, if_exists: IfExists | None = None, raise_on_error: bool | None = None,
+        delete_missing: Where | AnyDict | Condition[Typed] | Literal['all'] | None = None,
         **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     async def import_objects(
+        self: AsyncBatch[NeedsNoTenant], objects: AsyncObjects, class_name: str | type[Untenanted], *,
+        uuid: UuidSource | Selectable[Untenanted] | Sequence[str | Selectable[Untenanted]] = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists | None = None, raise_on_error: bool | None = None,
+        delete_missing: Where | AnyDict | Condition[Untenanted] | Literal['all'] | None = None,
+        **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+    @overload
+    async def import_objects(
+        self, objects: AsyncObjects, class_name: str | type[Usable_contra], *, uuid: UuidSource | Sequence[str] = None,
+        vector: VectorSource = None, tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists | None = None, raise_on_error: bool | None = None,
+        delete_missing: Where | AnyDict | Literal['all'] | None = None, **options: Unpack[ClosedFileOptions],
+    ) -> ImportResult: ...
+    @overload
+    async def import_objects(
         self: AsyncBatch[MultiTenant], objects: AsyncObjects, class_name: str | type[Typed], *,
-        uuid: UuidSource | Selectable[Typed] = None, vector: VectorSource = None, tenant: str | None = None,
-        progress: bool | None = None, total: int | None = None, objects_per_minute: float | None = None,
-        if_exists: IfExists | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
+        uuid: UuidSource | Selectable[Typed] | Sequence[str | Selectable[Typed]] = None, vector: VectorSource = None,
+        tenant: str | None = None, progress: bool | None = None, total: int | None = None,
+        objects_per_minute: float | None = None, if_exists: IfExists | None = None, raise_on_error: bool | None = None,
+        delete_missing: Where | AnyDict | Condition[Typed] | Literal['all'] | None = None,
+        **options: Unpack[ClosedFileOptions],
     ) -> ImportResult: ...
     @overload
     async def update_objects(
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[A], changes: AnyDict | A | AsyncObjects, *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
-        uuid: UuidSource | Selectable[A] = None, tenant: str | None, **options: Unpack[_UpdateOptions],
+        uuid: UuidSource | Selectable[A] | Sequence[str | Selectable[A]] = None, tenant: str | None,
+        **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[A], changes: AsyncObjects, *,
-        uuid: UuidSource | Selectable[A] = None, **options: Unpack[_UpdateOptions],
+        uuid: UuidSource | Selectable[A] | Sequence[str | Selectable[A]] = None, **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[Untenanted],
         changes: AnyDict | Untenanted | AsyncObjects, *, where: Where | AnyDict | Condition[Untenanted] | None = None,
-        exact: bool | None = None, all_objects: bool = False, uuid: UuidSource | Selectable[Untenanted] = None,
+        exact: bool | None = None, all_objects: bool = False,
+        uuid: UuidSource | Selectable[Untenanted] | Sequence[str | Selectable[Untenanted]] = None,
         tenant: str | None = None, **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
         self: AsyncBatch[MultiTenant], class_name: str | type[A], changes: AnyDict | A | AsyncObjects, *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
-        uuid: UuidSource | Selectable[A] = None, vector: VectorSource = None, upsert: bool = False,
-        tenant: str | None = None, dry_run: bool = False, parallel: int = 8, progress: bool | None = None,
-        raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
+        uuid: UuidSource | Selectable[A] | Sequence[str | Selectable[A]] = None, vector: VectorSource = None,
+        upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
+        progress: bool | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     async def delete_objects(

@@ -1,0 +1,98 @@
+"""Embeds the text of a search with the model of the client's `embed`."""
+
+from __future__ import annotations
+
+from functools import partial
+from inspect import iscoroutine
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.definitions import UNNAMED, omit, section, vectors_by_name
+from weaviate._query.conditions import listed
+from weaviate._server.declared_vectors import NO_VECTOR
+from weaviate.connect.flow import Call
+from weaviate.exceptions import QueryValueError
+
+if TYPE_CHECKING:
+    from weaviate._query.class_request import ClassRequest
+    from weaviate._query.staged_query import StagedQuery
+    from weaviate._server.declared_vectors import DeclaredClass, DeclaredVector
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+
+def with_declared_vectors(query: StagedQuery) -> Flow[StagedQuery]:
+    """Return the query with a vector in place of each text that the client embeds, or else the same query."""
+    connection = query.context.connection
+    if connection.embeds is None or query.words.isdisjoint({"hybrid", "nearText"}):
+        return query
+    changed: dict[int, ClassRequest] = {}
+    for _, request in query.classes():
+        name = _search_with_text(request)
+        declared = name and (yield from connection.embeds.find(connection, request.class_name, query.model_of(request)))
+        if declared and (vectors := _targets(declared, request.arguments[name])):
+            changed[id(request)] = yield from (_near if name == "nearText" else _hybrid)(request, vectors)
+    return query.with_requests(lambda each: changed.get(id(each), each), "embed") if changed else query
+
+
+def _search_with_text(request: ClassRequest) -> str:
+    hybrid = section(request.arguments, "hybrid")
+    if hybrid and not (hybrid.get("vector") or hybrid.get("searches") or hybrid.get("alpha") == 0):
+        return "hybrid"
+    return "nearText" if section(request.arguments, "nearText") else ""
+
+
+def _targets(declared: DeclaredClass, search: JsonObject) -> dict[str, DeclaredVector]:
+    """Return the declared vectors that a search targets, by their names in it. It is empty if it targets others."""
+    names = listed(search.get("targetVectors")) or listed(section(search, "targets").get("targetVectors"))
+    if not names:
+        known = vectors_by_name(declared.definition or {}).keys() or [vector.name for vector in declared.vectors]
+        if len(known) > 1 and UNNAMED not in known:
+            raise QueryValueError(f"{declared.name} has several vectors: pass one of {sorted(known)} as target=")
+        names = [UNNAMED if UNNAMED in known else next(iter(known), UNNAMED)]
+    found = {name: vector for name in names for vector in declared.vectors if name in vector.names}
+    if found and len(found) < len({*names}):
+        raise QueryValueError(
+            f"embed has only {sorted(found)} of the targets {names}: pass vectors to with_near_vectors"
+        )
+    return found
+
+
+def _near(request: ClassRequest, vectors: dict[str, DeclaredVector]) -> Flow[ClassRequest]:
+    search = request.arguments["nearText"]
+    concepts = listed(search.get("concepts"))
+    if len(concepts) != 1 or any(search.get(key) for key in ("autocorrect", "moveAwayFrom", "moveTo")):
+        raise QueryValueError("with embed, nearText takes one text, without moveTo, moveAwayFrom or autocorrect")
+    computed: JsonObject = {}
+    for name, vector in vectors.items():
+        computed[name] = yield from _query_vector(vector, concepts[0])
+    given = {"vectorPerTarget": computed} if len(computed) > 1 else {"vector": next(iter(computed.values()))}
+    near = omit(search, "autocorrect", "concepts", "moveAwayFrom", "moveTo") | given
+    return request.changed(nearText=None, nearVector=near)
+
+
+def _hybrid(request: ClassRequest, vectors: dict[str, DeclaredVector]) -> Flow[ClassRequest]:
+    search = request.arguments["hybrid"]
+    if len(vectors) > 1:
+        raise QueryValueError("with embed, a hybrid search takes one target")
+    vector = yield from _query_vector(next(iter(vectors.values())), search.get("query"))
+    return request.changed(hybrid=search | {"vector": vector})
+
+
+def _query_vector(vector: DeclaredVector, text: object) -> Flow[list[Any]]:
+    if not (isinstance(text, str) and text.strip()):
+        raise QueryValueError(f"the search has no text to embed, {text!r} was given")
+    if vector.embed.query is None:
+        numbers = (yield from vector.compute([text]))[text]
+    else:
+        result: Any = yield Call(partial(vector.embed.query, text))
+        if iscoroutine(result):
+            result.close()
+            raise TypeError("query is a coroutine function: use AsyncClient, or a blocking function")
+        numbers = [] if result is None else vector.fitted(result)
+    if not numbers:
+        raise ValueError(NO_VECTOR)
+    if isinstance(numbers[0], list):
+        if not vector.is_multi:
+            raise TypeError("query must take one text and return one vector, but it has returned several")
+        return [list(map(float, row)) for row in numbers]
+    return list(map(float, numbers))

@@ -1,0 +1,267 @@
+"""The argument `embed=` of a client: finds the declaration of a class, and computes the vectors of its writes."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from inspect import iscoroutinefunction
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from weaviate._core.arguments import DEFAULT_VECTOR, class_name_of, get_vector, property_name_of, type_name
+from weaviate._core.definitions import (
+    UNNAMED,
+    data_type_of,
+    module_of,
+    multi_vector_names,
+    properties_by_name,
+    section,
+    vector_title,
+    vectors_by_name,
+)
+from weaviate._core.hints import describe_vectors, did_you_mean
+from weaviate._core.objects import vector_fields, vectors_of
+from weaviate._server.catalog import FIRST_WITH_ALIASES, Catalog, look_up_class, resolve
+from weaviate._server.embed import Embed, call_model, joined_text, text_names
+from weaviate._server.objects import get_object
+from weaviate.types import TypedClass, is_mapping
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Mapping, Sequence
+
+    from weaviate._server.catalog import ClassLookUp
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+NO_VECTOR = "the embedding function gave no vector for its text"
+
+
+class DeclaredVector(NamedTuple):
+    """A vector that the client computes. `names` are those under which a write or a read can have it."""
+
+    name: str
+    names: frozenset[str]
+    embed: Embed
+    sources: Sequence[str]
+    is_multi: bool
+
+    def text(self, values: Mapping[str, Any]) -> str | None:
+        """Return the text to embed for an object with these properties, or None if it is blank."""
+        return joined_text(values.get(source) for source in self.sources)
+
+    def found_in(self, vectors: Mapping[str, Any]) -> Any:
+        """Return this vector from an object's vectors by name, or None."""
+        return next((vectors[name] for name in self.names if vectors.get(name) is not None), None)
+
+    def compute(self, texts: Iterable[str]) -> Flow[dict[str, list[Any]]]:
+        """Embed each different text once, in batches. A text that the model gave None for gets an empty vector."""
+        different = list(dict.fromkeys(texts))
+        vectors: dict[str, list[Any]] = {}
+        for start in range(0, len(different), self.embed.batch_size):
+            batch = different[start : start + self.embed.batch_size]
+            vectors.update(zip(batch, map(self.fitted, (yield from call_model(self.embed, batch))), strict=True))
+        return vectors
+
+    def fitted(self, vector: Any) -> list[Any]:
+        """Return a checked vector, without the outer axis of the shape (1, n) unless it is a multi-vector."""
+        values = get_vector(vector)
+        return values[0] if len(values) == 1 and isinstance(values[0], list) and not self.is_multi else values
+
+
+@dataclass(frozen=True)
+class DeclaredClass:
+    """The declared vectors of a class. `properties` is None if the client may not read the class."""
+
+    name: str
+    vectors: Sequence[DeclaredVector]
+    definition: JsonObject | None
+    properties: Collection[str] | None
+
+    def check_sources(self, given: Collection[str]) -> None:
+        """Raise `ValueError` for a misspelled source: one that is neither in the class nor among the `given` names."""
+        if self.properties is None:
+            return
+        for source in (source for vector in self.vectors for source in vector.sources):
+            if source not in self.properties and source not in given:
+                hint = did_you_mean(source, [*self.properties, *given]) or "."
+                raise ValueError(f"embed names {source!r}, but {self.name} has no such property{hint}")
+
+    def values_of(self, body: JsonObject) -> JsonObject:
+        """Return the properties of a write under the server's names."""
+        values = {property_name_of(name): value for name, value in body["properties"].items()}
+        self.check_sources(values)
+        return values
+
+    def lacking(self, body: JsonObject) -> list[DeclaredVector]:
+        """Return the declared vectors that a write does not give."""
+        given = vectors_of(body)
+        return [vector for vector in self.vectors if vector.found_in(given) is None]
+
+    def embed_whole(self, body: JsonObject) -> Flow[JsonObject]:
+        """Return the body of `create` or `replace` with the vectors that it lacks."""
+        values = self.values_of(body)
+        for vector in self.lacking(body):
+            if text := vector.text(values):
+                body = with_vector(body, vector, (yield from vector.compute([text]))[text])
+        return body
+
+    def embed_patch(self, body: JsonObject, level: str | None) -> Flow[JsonObject]:
+        """Return a patch with the vectors whose sources it writes. The object is read only for the other sources."""
+        values = self.values_of(body)
+        outdated = [vector for vector in self.lacking(body) if not values.keys().isdisjoint(vector.sources)]
+        if any(source not in values for vector in outdated for source in vector.sources):
+            stored = yield from get_object(
+                body["id"], body["class"], consistency_level=level, tenant=body.get("tenant")
+            )
+            if stored is None:
+                return body  # the patch reports the missing object
+            values = section(stored, "properties") | values
+        texts = [(vector, vector.text(values)) for vector in outdated]
+        for vector in (vector for vector, text in texts if text is None):
+            body = without_vector(body, vector)
+        for vector, text in texts:
+            if text:
+                body = with_vector(body, vector, (yield from vector.compute([text]))[text])
+        return body
+
+
+def with_vector(body: JsonObject, vector: DeclaredVector, numbers: list[Any]) -> JsonObject:
+    """Return a write with a computed vector. Raises `ValueError` if the model gave none."""
+    if not numbers:
+        raise ValueError(NO_VECTOR)
+    return body | vector_fields(vectors_of(body) | {vector.name: numbers})
+
+
+def without_vector(patch: JsonObject, vector: DeclaredVector) -> JsonObject:
+    """Return a patch that removes the vector of a blank text. Raises `ValueError` if no patch can do that."""
+    if vector.name != UNNAMED:
+        raise ValueError(
+            f"the update leaves no text for the {vector_title(vector.name)}, and can't remove that vector: "
+            "replace the object with batch.import_objects"
+        )
+    return patch | {"vector": []}
+
+
+class Declarations:
+    """The checked argument `embed`: for each name of a class, an `Embed`, or one for each name of a vector."""
+
+    def __init__(self, argument: Any, *, is_async: bool) -> None:
+        if not is_mapping(argument):
+            raise TypeError(
+                f'embed must be a dict such as {{"Article": Embed(function, "title")}}, {type_name(argument)} was given'
+            )
+        self._by_class: dict[str, Any] = {}
+        self._sources: dict[tuple[str, str], str] = {}
+        for key, given in argument.items():
+            name = class_name_of(key, "each key of embed")
+            if name in self._by_class:
+                raise ValueError(f"embed has two entries for {name}: keep one")
+            self._by_class[name] = dict(given) if is_mapping(given) else given
+            for embed in given.values() if is_mapping(given) else [given]:
+                _check_embed(embed, is_async=is_async)
+                self._sources |= {(name, source): _server_name(source, key) for source in text_names(embed)}
+
+    def __contains__(self, name: str) -> bool:
+        return name in self._by_class
+
+    def find(self, connection: BaseConnection, name: str, *subjects: object) -> Flow[DeclaredClass | None]:
+        """Return the declaration for a class or an alias, or None. `subjects` are the call's typed class or object."""
+        catalog = Catalog.of(connection)
+        names = [name, *filter(None, map(_original_name, subjects))]
+        declared_name = next((each for each in names if each in self._by_class), None)
+        declared_name = declared_name or (yield from self._other_name(catalog, name))
+        if declared_name is None:
+            return None
+        key = "embed", name, declared_name
+        known = catalog.recall(key)
+        if known.is_current:
+            found: DeclaredClass = known.value
+            return found
+        found = self._fit(name, declared_name, (yield from look_up_class(name, node_first=True)))
+        sources = {source for vector in found.vectors for source in vector.sources}
+        if found.properties is None or sources.issubset(found.properties):  # auto-schema may soon add the others
+            catalog.keep(key, found)
+        return found
+
+    def _other_name(self, catalog: Catalog, name: str) -> Flow[str | None]:
+        """Return a declared name that leads to the same class as `name`.
+
+        Only None is cached. An alias that has just moved to a class with another model must not get the former model.
+        """
+        key = "not embedded", name
+        if catalog.apis.release < FIRST_WITH_ALIASES or catalog.recall(key).is_current:
+            return None
+        stored = yield from resolve(name)
+        if stored in self._by_class:
+            return stored
+        for declared_name in self._by_class:
+            if (yield from resolve(declared_name)) == stored:
+                return declared_name
+        catalog.keep(key, value=True)
+        return None
+
+    def _fit(self, name: str, declared_name: str, found: ClassLookUp) -> DeclaredClass:
+        """Check a declaration against its class. Raises `ValueError` if it can't give the right vectors."""
+        definition = found.definition or {}
+        of_class = vectors_by_name(definition)
+        properties = properties_by_name(definition)
+        given = self._by_class[declared_name]
+        embeds: dict[str, Embed] = {UNNAMED: given} if isinstance(given, Embed) else given
+        vectors: list[DeclaredVector] = []
+        for vector_name, embed in embeds.items():
+            stored_name = _stored_name(vector_name, definition) if of_class else vector_name
+            if (module := module_of(of_class.get(stored_name, {}))) != "none":
+                raise ValueError(f"{module} computes the {vector_title(stored_name)} of {name}: leave it out of embed")
+            sources = [self._sources[declared_name, source] for source in text_names(embed)]
+            for source in sources:
+                if source in properties and data_type_of(properties[source]) not in {"string", "text"}:
+                    raise ValueError(f"embed names {name}.{source}, which is no text")
+            names = {stored_name, vector_name}
+            if len(of_class) == 1 or names & {UNNAMED, DEFAULT_VECTOR}:  # the server takes these for each other
+                names |= {UNNAMED, DEFAULT_VECTOR} - of_class.keys()
+            is_multi = stored_name in multi_vector_names(definition)
+            vectors.append(DeclaredVector(stored_name, frozenset(names), embed, sources, is_multi))
+        is_hidden = found.may_exist and found.definition is None
+        return DeclaredClass(name, vectors, found.definition, None if is_hidden else list(properties))
+
+
+def _stored_name(name: str, definition: JsonObject) -> str:
+    known = vectors_by_name(definition)
+    if name in known:
+        return name
+    if name == UNNAMED and len(known) == 1:
+        return next(iter(known))
+    raise ValueError(
+        f"{definition['class']} has no {vector_title(name)}: in embed, pass a dict with an Embed for each name. "
+        f"{describe_vectors(definition)}".rstrip()
+    )
+
+
+def _check_embed(embed: object, *, is_async: bool) -> None:
+    if not isinstance(embed, Embed):
+        raise TypeError(f'embed must have values such as Embed(model.encode, "title"), {type_name(embed)} was given')
+    if not text_names(embed):
+        raise TypeError("in embed, the text must be a property or a list of properties, so that updates can follow it")
+    if not is_async and (iscoroutinefunction(embed.function) or iscoroutinefunction(embed.query)):
+        raise TypeError("the embedding function is a coroutine function: use AsyncClient, or a blocking function")
+
+
+def _server_name(source: str, owner: Any) -> str:
+    """Return the server's name of a property, which a string may give by its Python name in a typed class."""
+    path = getattr(getattr(owner, source, None), "path", None)
+    return str(path()[0]) if path else property_name_of(source)
+
+
+def _original_name(subject: object) -> str | None:
+    """Return the name of the class from which `with_class_name` made a typed class, or the class of an object."""
+    model = type(subject) if isinstance(subject, TypedClass) else subject
+    return getattr(getattr(model, "__original__", None), "__collection__", None)
+
+
+def embed_write(
+    connection: BaseConnection, body: JsonObject, *subjects: object, is_patch: bool = False, level: str | None = None
+) -> Flow[JsonObject]:
+    """Return a single write with its declared vectors."""
+    declared = connection.embeds and (yield from connection.embeds.find(connection, body["class"], *subjects))
+    if not declared:
+        return body
+    return (yield from declared.embed_patch(body, level) if is_patch else declared.embed_whole(body))

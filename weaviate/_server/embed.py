@@ -1,0 +1,147 @@
+"""`Embed`, which names an embedding model and its texts for `embed=` or `vector=`, and the calls of that model."""
+
+from __future__ import annotations
+
+from dataclasses import KW_ONLY, dataclass, replace
+from functools import partial
+from inspect import iscoroutine
+from typing import TYPE_CHECKING, Any, TypeAlias, cast
+
+from weaviate._core.arguments import check_minimum, type_name
+from weaviate._core.uuids import is_blank
+from weaviate.connect.flow import Call
+from weaviate.types import is_list_or_tuple
+
+if TYPE_CHECKING:
+    from collections.abc import Awaitable, Callable, Iterable, Sequence
+
+    from weaviate.classes.expressions import Selectable
+    from weaviate.connect.flow import Flow
+    from weaviate.types import ArrayLike, Vector
+
+    _Vectors: TypeAlias = Iterable[Vector | None] | ArrayLike
+
+
+@dataclass(frozen=True, slots=True)
+class Embed:
+    """Compute vectors with your own model: `Client(url, embed={Article: Embed(model.encode, Article.title)})`.
+
+    That client embeds in every write and search of the class, and a repeated import embeds only the changed texts.
+    As `vector=Embed(...)`, it applies to one import or update, and embeds all rows.
+
+    * `function`: takes a list of texts, and returns a list, matrix or generator with their vectors, in the same order.
+      None or an empty vector makes that row fail. `AsyncClient` awaits a coroutine function, and runs any other
+      function in a thread.
+    * `text`: the property or column to embed, or a function that takes a row and returns its text. Use a function for a
+      nested value or an optional key. A row whose text is None or blank gets no vector. The texts of a list of
+      properties are joined by line breaks. `embed=` takes only properties.
+    * `query`: takes the text of a search, and returns its vector. Default: `function([text])`.
+    * `batch_size`: the maximum number of texts in one call.
+
+    Skipped and invalid rows are not embedded. A dry run embeds nothing, and its failed rows show the vector `[0.0]`.
+    The progress bar counts a row once it is embedded, skipped or invalid.
+
+    Embedded rows wait in a queue until they are sent, and are lost if the process is killed. If `function` is much
+    slower than the server, the queue holds only the rows of its last calls. With a faster function, the queue can hold
+    1,000 rows or more. A blocking import with your own `callback` or `transport` can queue that many even with a slow
+    function.
+
+    If `function` raises, the import or update stops, and `error.result` has the result so far.
+
+    After an error, or Ctrl-C with the synchronous `Client`, an import keeps sending its queue for up to the read
+    timeout. A second Ctrl-C stops that at once. If an asyncio task is canceled, or you press Ctrl-C in an update, the
+    queued rows count as failed, even if they have vectors.
+    """
+
+    function: Callable[[list[str]], _Vectors | Awaitable[_Vectors]]
+    text: str | Selectable[Any] | Sequence[str | Selectable[Any]] | Callable[[Any], str | None]
+    _: KW_ONLY
+    query: Callable[[str], Vector | Awaitable[Vector]] | None = None
+    batch_size: int = 64
+
+    def __post_init__(self) -> None:
+        if not callable(cast("object", self.function)):
+            raise TypeError(
+                f"function must turn a list of texts into vectors, {type_name(self.function)} was given: "
+                'write Embed(model.encode, "title")'
+            )
+        if not (callable(self.text) or text_names(self)):
+            raise TypeError(
+                "text must be a top-level property, the name of a column, a list of those, or a function of the row, "
+                f"{self.text!r:.80} was given"
+            )
+        check_minimum(self.batch_size, "batch_size", 1)
+
+
+def text_name(embed: Embed) -> str | None:
+    """Return the name of the top-level property or the column that is embedded, or None if `text` is neither."""
+    return _name_of(embed.text)
+
+
+def text_names(embed: Embed) -> list[str]:
+    """Return the names of all properties or columns that are embedded. A function of the row has none."""
+    text: Any = embed.text
+    names = [_name_of(each) or "" for each in (text if is_list_or_tuple(text) else [text])]
+    return names if all(names) else []
+
+
+def single_embeds(embed: Embed) -> list[Embed]:
+    """Return an `Embed` for each item if `text` is a list, and otherwise only `embed`."""
+    text: Any = embed.text
+    return [replace(embed, text=each) for each in text] if is_list_or_tuple(text) else [embed]
+
+
+def joined_text(values: Iterable[object]) -> str | None:
+    """Return the text to embed for the values of its sources, or None if all are blank."""
+    texts: list[str] = []
+    for value in values:
+        if not is_blank(value):
+            if not isinstance(value, str):
+                raise TypeError(f"expected a string or None, {value!r:.80} was given")
+            texts.append(value)
+    return "\n".join(texts) or None
+
+
+def call_model(embed: Embed, texts: list[str]) -> Flow[list[list[Any]]]:
+    """Call the function once, and return a vector for each text. It is empty if the function gave None."""
+    result = yield Call(partial(_call, embed, texts))
+    return _vectors_in(result, len(texts))
+
+
+def _name_of(text: Any) -> str | None:
+    if isinstance(text, str):
+        return text
+    path: list[str] = text.path() if hasattr(text, "_property") else []
+    return path[0] if len(path) == 1 else None
+
+
+def _call(embed: Embed, texts: list[str]) -> object:
+    """Call the embedding function. A generator does its work while it is read, so it is read in the same thread."""
+    result: Any = embed.function(texts)
+    return list(result) if hasattr(result, "__next__") else result
+
+
+def _vectors_in(result: Any, count: int) -> list[list[Any]]:
+    """Return a copy of the vectors that an embedding function returned, with an empty one for None.
+
+    Raises unless there is one for each text.
+    """
+    if iscoroutine(result):
+        result.close()
+        raise TypeError("the embedding function is a coroutine function: use AsyncClient, or a blocking function")
+    items = _as_list(result)
+    vectors: list[Any] | None = None
+    if is_list_or_tuple(items):
+        vectors = [() if item is None else _as_list(item) for item in items]
+    if vectors is None or not all(map(is_list_or_tuple, vectors)):
+        raise TypeError(f"the embedding function must return a list of vectors or a matrix, not {result!r:.80}")
+    if len(vectors) != count:
+        raise ValueError(
+            f"the embedding function returned {len(vectors):,} vectors for {count:,} texts: "
+            "it must return one vector for each text, in the same order"
+        )
+    return [list(vector) for vector in vectors]
+
+
+def _as_list(value: Any) -> Any:
+    return value.tolist() if hasattr(value, "tolist") else value

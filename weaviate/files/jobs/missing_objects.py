@@ -1,0 +1,134 @@
+"""`delete_missing`: after an import, deletes the objects of a scope that its source lacks."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.arguments import count_text
+from weaviate._core.definitions import properties_by_name
+from weaviate._query.conditions import by_uuids, conditions, listed
+from weaviate._server.catalog import look_up_class
+from weaviate._server.error_texts import is_tenant_missing
+from weaviate._server.patience import Patience
+from weaviate.batch.delete_results import count_of
+from weaviate.batch.deletion import Deletion
+from weaviate.data.object_reader import WriteTargets
+from weaviate.exceptions import BatchError, WeaviateBaseError
+from weaviate.gql.where import plain_where
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from weaviate.batch.results import FailedItem
+    from weaviate.connect.connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.files.jobs.row_import import RowImport
+    from weaviate.types import JsonObject
+
+_UUIDS_PER_REQUEST = 1000
+
+
+class MissingObjects:
+    """Lists the scope before the source is read, so that an object which another program adds meanwhile stays."""
+
+    def __init__(self, connection: BaseConnection, rows: RowImport, level: str | None) -> None:
+        self.deleted = 0
+        self._connection = connection
+        self._rows = rows
+        self._name = rows.request.class_name
+        self._tenant = rows.request.tenant
+        self._level = level
+        self._where = _filter_of(rows.request.delete_missing)
+        self._before = set[str]()
+
+    def list_scope(self) -> Flow[None]:
+        """Note the objects that may be deleted. A class or tenant that does not exist has none."""
+        found = yield from look_up_class(self._name)
+        if not found.may_exist:
+            return
+        _refuse_patterns_of_words(self._where, found.definition or {})
+        try:
+            self._before = yield from self._list()
+        except WeaviateBaseError as error:
+            if not is_tenant_missing(str(error)):
+                raise
+
+    def _list(self) -> Flow[set[str]]:
+        targets = WriteTargets(
+            self._connection,
+            self._name,
+            where=self._where,
+            exact=True,
+            tenant=self._tenant,
+            consistency_level=self._level or "QUORUM",
+            patience=Patience(self._connection, "the import"),
+            deletes=True,
+        )
+        uuids = set[str]()
+        while page := (yield from targets.next_uuids()):
+            uuids.update(page)
+        return uuids
+
+    def delete(self, failed: Sequence[FailedItem]) -> Flow[None]:
+        """Delete the listed objects that have no row, unless the source may be incomplete or for another scope."""
+        if failed:
+            error = BatchError(failed)
+            error.add_note("delete_missing has deleted nothing, because an object may stand for a failed row.")
+            raise error
+        used = self._rows.used_uuids
+        missing = self._before - used
+        if not missing:
+            return
+        self._refuse_shared_keys()
+        in_scope = self._before | used
+        if self._where is not None:  # a row or another program may have moved objects
+            in_scope = yield from self._list()
+        missing &= in_scope
+        if missing and in_scope.isdisjoint(used):
+            raise ValueError(
+                f"delete_missing would delete all {count_text(len(missing))} of its scope, because no row is in it. "
+                "Nothing was deleted. If you mean that, call batch.delete_objects(..., exact=True, all=True)"
+            )
+        yield from self._delete(sorted(missing))
+
+    def _refuse_shared_keys(self) -> None:
+        """Raise for a key such as `Chunk.doc`, which leaves one chunk of each document. Hashes may well repeat."""
+        replaced = self._rows.counter.final_tally().replaced
+        if replaced and not self._rows.request.has_computed_uuids:
+            raise ValueError(
+                f"{replaced:,} rows have the key of another row, so delete_missing has deleted nothing: remove the "
+                'duplicates, or name all properties of the key, as in uuid=["doc", "position"]'
+            )
+
+    def _delete(self, uuids: list[str]) -> Flow[None]:
+        for start in range(0, len(uuids), _UUIDS_PER_REQUEST):
+            where = by_uuids(uuids[start : start + _UUIDS_PER_REQUEST])
+            deletion = Deletion(self._connection, self._name, where, "minimal", self._tenant, self._level)
+            answer = yield from deletion.run(dry_run=False, repeat=True, exact=False)
+            self.deleted += count_of(answer, "successful")
+            if failed := count_of(answer, "failed"):
+                raise WeaviateBaseError(f"delete_missing could not delete {count_text(failed)}: repeat the import")
+
+
+def _filter_of(scope: Any) -> JsonObject | None:
+    """Check the argument `delete_missing`, and return its filter, or None for all objects."""
+    advice = 'delete_missing must be a filter such as Chunk.doc == "a.md", or "all"'
+    if isinstance(scope, bool):  # `chunk.doc == "a.md"`, with an object in place of its class
+        raise TypeError(f"{advice}, {scope} was given")
+    if not isinstance(scope, str):
+        return plain_where(scope, "delete_missing", is_strict=True)
+    if scope != "all":
+        raise ValueError(f"{advice}, {scope!r} was given")
+    return None
+
+
+def _refuse_patterns_of_words(where: JsonObject | None, definition: JsonObject) -> None:
+    """Raise for `Like` on a text that is split into words, where "report*" also matches "old/report.md"."""
+    for clause in conditions(where):
+        path = listed(clause["path"])
+        tokenization = properties_by_name(definition).get(path[0], {}).get("tokenization")
+        if clause["operator"] == "Like" and tokenization != "field":
+            raise ValueError(
+                f"delete_missing can't use Like on {'.'.join(path)}, because it may match single words: use == or "
+                'contains_any, or a property with the tokenization "field"'
+            )
