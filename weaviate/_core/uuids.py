@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import json
 import math
 import os
-from datetime import UTC, datetime
 from hashlib import sha1
-from numbers import Real
 from typing import TYPE_CHECKING, Any
 from uuid import NAMESPACE_DNS, UUID
 
@@ -54,31 +51,6 @@ def random_uuid_stream() -> Iterator[str]:
 def derived_uuid(value: Any, namespace: str) -> str:
     """Return the version 5 uuid of `namespace + str(value)`. This is a faster equivalent of `generate_uuid5`."""
     return _formatted(sha1(_NAMESPACE + (namespace + str(value)).encode(), usedforsecurity=False).hexdigest(), "5")
-
-
-def compound_key_text(parts: Iterable[object]) -> str:
-    """Return the text from which the uuid of a key with several parts is derived. Stored uuids depend on this format.
-
-    >>> compound_key_text(["a.md", 7.0])
-    '["a.md", "7"]'
-    """
-    return json.dumps([_part_text(part) for part in parts])
-
-
-def _part_text(part: object) -> str:
-    if is_blank(part):
-        raise ValueError("a part of the key is blank")
-    if isinstance(part, str):
-        return str.__str__(part)  # the value of an enum
-    if isinstance(part, UUID):
-        return str(part)
-    if isinstance(part, datetime) and part.tzinfo:
-        return part.astimezone(UTC).isoformat()
-    if isinstance(part, Real) and not isinstance(part, bool) and not part % 1:
-        return str(math.floor(part))
-    raise ValueError(
-        f"a part of a key must be a text, a whole number, a uuid or a date with a time zone, not {part!r:.80}"
-    )
 
 
 def _formatted(text: str, version: str) -> str:

@@ -2,30 +2,19 @@
 
 from __future__ import annotations
 
-import re
-from datetime import datetime
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, Protocol
-from uuid import UUID
 
 from weaviate._compat.legacy_uuids import LegacyUuids
 from weaviate._compat.unsorted_sets import UNSORTED_COLUMN
 from weaviate._core.arguments import get_valid_uuid
 from weaviate._core.definitions import data_type_of, omit
-from weaviate._core.uuids import (
-    CONTENT,
-    compound_key_text,
-    derived_uuid,
-    is_blank,
-    is_uuid,
-    random_uuid_stream,
-    read_uuid,
-)
+from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
+from weaviate.files.plan.compound_keys import CompoundKeyReader
 from weaviate.files.plan.content_uuids import ContentUuids
 from weaviate.files.plan.import_plan import ASSIGNED
 from weaviate.files.plan.number_spellings import NumberSpellings
-from weaviate.files.values.cell_formats import ShownCell
-from weaviate.files.values.column_names import CompoundKey
+from weaviate.files.values.cell_formats import ShownCell, check_key_digits
 from weaviate.files.values.conversions import DATABASE_NULL, NULLS, TEXT_TYPES
 
 if TYPE_CHECKING:
@@ -36,11 +25,7 @@ if TYPE_CHECKING:
     from weaviate.files.values.conversions import Reader
     from weaviate.types import JsonObject
 
-_ROUNDED = re.compile(r"\d(?:[.,]\d+)?E\+\d\d")
-
 KEY_ADVICE = 'add the key or column id, or name another with uuid="isbn" (--uuid isbn)'
-
-_KEY_PART_READERS: Mapping[str, Callable[[Any], object]] = {"date": datetime.fromisoformat, "uuid": UUID}
 
 
 class Spellings(Protocol):
@@ -74,7 +59,8 @@ class RowUuids:
         self._content = ContentUuids(plan, properties)
         self._legacy = LegacyUuids(plan, properties, self._content)
         self._uses_content = request.uuid == CONTENT
-        self._key_properties = _key_properties(plan, properties)
+        self.compound = CompoundKeyReader(plan, request.key_parts) if request.key_parts else None
+        """Reads a key of several properties. None for other keys."""
         self.has_key = bool(request.uuid or plan.names.uuid)
         """True if uuids come from a column, a function or the content, and are not all random."""
         self.needs_key = request.if_exists == "skip" or request.patches or request.delete_missing is not None
@@ -82,7 +68,7 @@ class RowUuids:
         key = plan.columns.get(plan.names.uuid or "")
         # Among uuids, a blank one marks a new object.
         self._has_named_key = bool(request.uuid and key and not (request.patches or is_uuid(key.first)))
-        is_computed = self._uses_content or bool(self._key_properties)
+        is_computed = self._uses_content or bool(self.compound)
         self.needs_choice = is_computed or plan.derives_uuids or ASSIGNED in plan.columns
         """True if `choose` has to be called for each row."""
         self.random = random_uuid_stream()
@@ -108,8 +94,8 @@ class RowUuids:
         assigned: str | None = values.pop(ASSIGNED, key)
         if callable(self._plan.request.uuid):
             return key
-        if self._key_properties:
-            return self._compound_uuid(position, values)
+        if self.compound:
+            return self._compound_uuid(self.compound, part, position, values)
         if self._uses_content:
             return self._content_uuid(part, position, values)
         if self.spellings and assigned == key and (key or not self.needs_key):
@@ -159,20 +145,11 @@ class RowUuids:
             self.keyless.append(position)
         return uuid
 
-    def _compound_uuid(self, position: int, values: JsonObject) -> str:
-        """Derive a uuid from the stored values of several properties, however the source spells them."""
-        parts: list[object] = []
-        for name in self._key_properties:
-            value = values.get(name)
-            if is_blank(value):
-                raise ValueError(f"the row stores no value in {name!r}, which is a part of its key")
-            known = self._plan.properties.get(name)
-            read = _KEY_PART_READERS.get(data_type_of(known)) if known and isinstance(value, str) else None
-            parts.append(read(value) if read else value)
-        text = compound_key_text(parts)
-        uuid = derived_uuid(text, self._plan.request.class_name)
-        if self.spellings:
-            self._add_older(position, uuid, [derived_uuid(text, name) for name in self.spellings.other_names])
+    def _compound_uuid(self, key: CompoundKeyReader, part: Part, position: int, values: JsonObject) -> str:
+        row = part.rows[position]
+        uuid = key.uuid(row, values, self._plan.request.class_name)
+        if self.spellings and self.spellings.other_names:
+            self._add_older(position, uuid, [key.uuid(row, values, name) for name in self.spellings.other_names])
         return uuid
 
     def _content_uuid(self, part: Part, position: int, values: JsonObject) -> str:
@@ -203,13 +180,6 @@ class RowUuids:
     def _add_older(self, position: int, uuid: str | None, candidates: Sequence[str]) -> None:
         if others := [each for each in candidates if each != uuid]:
             self.older[position] = others
-
-
-def _key_properties(plan: ImportPlan, properties: Mapping[str, str | None]) -> list[str]:
-    """Return the properties of a compound key, which may name them by their columns. Other keys have none."""
-    key = plan.request.uuid
-    names = key.names if isinstance(key, CompoundKey) else ()
-    return [properties.get(name) or plan.request.in_python.get(name, name) for name in names]
 
 
 def key_reader(plan: ImportPlan, column: str, kind: type, property_name: str | None) -> Reader:
@@ -254,8 +224,7 @@ def _uuid_reader(plan: ImportPlan, column: str) -> Reader:
 
 
 def _derive_from_cell(class_name: str, cell: str) -> str:
-    if "E+" in cell and _ROUNDED.fullmatch(cell.strip()):
-        raise ValueError("a key with all its digits: a spreadsheet has rounded it, so format its column as text")
+    check_key_digits(cell)
     return derived_uuid(cell.strip(), class_name)
 
 
