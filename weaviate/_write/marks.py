@@ -22,6 +22,9 @@ _IN_JSON = (
     (WHOLE_FLOAT, re.compile(rb"\.0[\],}]")),
 )
 
+# The values don't show these marks. A job sets them, by the columns of its source and the arguments of its call.
+PARTIAL, IMPLIED_KEY, COPY, VECTOR_COLUMN = (1 << n for n in range(24, 28))
+
 
 def marks_of(values: Any, vector: Any) -> int:
     """Return the marks of the properties and the vector of one write. A mark may be a false alarm."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
-from weaviate._write import classes, origins, values, vectors
+from weaviate._write import classes, exported_vectors, imported_rows, origins, values, vectors
 from weaviate._write.marks import ALWAYS, READ, TYPED, marks_of
 from weaviate._write.write import Refusal, Write
 from weaviate.types import TypedClass
@@ -30,6 +30,10 @@ RULES: tuple[Rule, ...] = (
     origins.UNREAD_VALUES,
     origins.PARTIAL_LISTS,
     origins.OWN_VECTORS,
+    imported_rows.SECOND_COPY,
+    imported_rows.OTHER_RECORD,
+    imported_rows.ERASURE,
+    exported_vectors.OLD_EMBEDDINGS,
     vectors.DEAD_VECTOR,
     vectors.STALE_VECTOR,
     vectors.KEPT_EMBEDDING,

@@ -57,6 +57,20 @@ async def start_rows_async(rows: RowImport, ask: Callable[[Flow[None]], Awaitabl
     await ask(rows.planner.start())
 
 
+def rehearse(rows: RowImport, ask: Callable[[Flow[None]], None]) -> None:
+    """Read and check all rows before the first write, if a later refusal would do harm. Call `start_rows` first."""
+    if rehearsal := rows.rehearsal():
+        for _ in read_rows(rehearsal, ask, None):
+            pass
+
+
+async def rehearse_async(rows: RowImport, ask: Callable[[Flow[None]], Awaitable[None]]) -> None:
+    """Do the same as `rehearse` with asyncio."""
+    if rehearsal := rows.rehearsal():
+        async for _ in read_rows_async(rehearsal, ask, None):
+            pass
+
+
 def read_rows(rows: RowImport, ask: Callable[[Flow[None]], None], size: int | None) -> Iterator[ReadPart]:
     """Yield all rows converted to objects, in chunks, for callers that don't use a batch engine.
 

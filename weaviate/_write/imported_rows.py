@@ -1,0 +1,123 @@
+"""Rules that keep an imported row from harming a stored object.
+
+Right and wrong programs send the same rows, so only the stored object tells them apart. The import marks the rows that
+may do harm, and reads their objects for many rows at once. With `if_exists`, it marks no row that has a key.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, cast
+
+import orjson
+
+from weaviate._core.definitions import reference_targets, section, vector_title
+from weaviate._core.objects import ObjectContent, differences, vectors_of
+from weaviate._core.uuids import is_blank
+from weaviate._write import marks
+from weaviate._write.write import UNREADABLE, Refusal, Rule, Write
+from weaviate.connect.encoding import encode_json
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
+
+    from weaviate._write.write import Target
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+REPLACE = 'if_exists="replace" (--if-exists replace)'
+_UPDATE = "batch.update_objects(..., upsert=True) (--if-exists update)"
+
+
+@dataclass(slots=True, kw_only=True)
+class ImportedRow(Write):
+    """A write that has one of the marks `PARTIAL`, `IMPLIED_KEY` and `COPY`.
+
+    With `COPY`, `uuid` is that of the object which the row comes from. The row itself gets a random one.
+    """
+
+    lacking_properties: Collection[str] = ()
+    """The properties of the class for which the row has no column. None and an empty cell erase on purpose."""
+    lacking_vectors: Collection[str] = ()
+    """The vectors that neither the row nor a vectorizer gives."""
+    key_column: str = ""
+
+
+def _stored(target: Target, row: Write) -> Flow[JsonObject]:
+    """Return the object that a row replaces, or {} if there is none."""
+    stored = yield from target.stored(row)
+    if stored is UNREADABLE:
+        raise unreadable(target.class_name, "the key lacks the permission read_data")
+    return stored or {}
+
+
+def unreadable(class_name: str, cause: str) -> Refusal:
+    """Return the refusal of rows whose stored objects can't be read."""
+    return Refusal(
+        f"rows may replace objects of {class_name} that can't be read ({cause}). To replace them unseen, pass {REPLACE}"
+    )
+
+
+def _filled(stored: JsonObject) -> JsonObject:
+    """Return the values that an object can lose."""
+    return {
+        name: value for name, value in section(stored, "properties").items() if not (value == [] or is_blank(value))
+    }
+
+
+def _refuse_other_record(target: Target, write: Write) -> Flow[None]:
+    """Many sources count their `id` from 1. So an equal `id` proves nothing, unless the call names it as the key."""
+    row = cast("ImportedRow", write)
+    filled = _filled((yield from _stored(target, row)))
+    definition = yield from target.definition()
+    # A value for an empty property is no loss, and other references make no other record.
+    names = filled.keys() - {*row.lacking_properties} - reference_targets(definition).keys()
+    old = {name: filled[name] for name in names}
+    new = {name: row.values[name] for name in names if name in row.values}
+    if changed := _changed(new, old, definition):
+        raise Refusal(
+            f"a row has the same {row.key_column} as the stored object {row.uuid}, but another {min(changed)}. "
+            'If the rows are other records, add them with uuid="content" (--uuid content). '
+            f"If they are newer versions, pass {REPLACE}"
+        )
+
+
+def _changed(new: JsonObject, old: JsonObject, definition: JsonObject) -> set[str]:
+    try:
+        sent = orjson.loads(encode_json(new, "row"))
+    except (TypeError, ValueError):  # the row fails when it is sent
+        return set()
+    if sent == old:
+        return set()
+    return differences(ObjectContent(sent, {}), ObjectContent(old, {}), definition)
+
+
+def _refuse_erasure(target: Target, write: Write) -> Flow[None]:
+    """Keeping the values would double the references that a program adds after each import, and keep stale vectors."""
+    row = cast("ImportedRow", write)
+    stored = yield from _stored(target, row)
+    lost = sorted(_filled(stored).keys() & row.lacking_properties)
+    lost += map(vector_title, sorted(vectors_of(stored).keys() & row.lacking_vectors))
+    if lost:
+        raise Refusal(
+            f"a row would erase {', '.join(lost)} of the stored object {row.uuid}. To change only the values that "
+            f"the rows have, use {_UPDATE}. To replace whole objects, pass {REPLACE}"
+        )
+
+
+def _refuse_copy(target: Target, write: Write) -> Flow[None]:
+    if not (yield from _stored(target, write)):
+        return
+    if column := cast("ImportedRow", write).key_column:
+        own, new = f'uuid="{column}" (--uuid {column})', 'uuid="content" (--uuid content)'
+    else:
+        own, new = "uuid=lambda item: item.uuid", "uuid=lambda _: uuid4()"
+    raise Refusal(
+        f"a row comes from the stored object {write.uuid}, but would be stored again under a new uuid. "
+        f"To write it to that object, pass {own}. To store copies, pass {new}"
+    )
+
+
+OTHER_RECORD = Rule("", {"import"}, marks.IMPLIED_KEY, _refuse_other_record)
+ERASURE = Rule("", {"import"}, marks.PARTIAL, _refuse_erasure)
+SECOND_COPY = Rule("", {"import"}, marks.COPY, _refuse_copy)
