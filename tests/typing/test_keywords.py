@@ -18,7 +18,7 @@ START = """\
 from typing import Any, TypedDict, Unpack
 import weaviate
 from weaviate.backup.backup_options import BackupLocation, BackupOptions
-from weaviate.files.records import FileOptions
+from weaviate.files.sources import FileOptions
 from keyword_library import Article
 class Near(TypedDict):
     distance: float

@@ -7,6 +7,5 @@ There are four layers. Each imports only from those below it:
 * `sources` reads rows.
 * `values` parses and converts single values, and surveys the values of a column.
 
-All layers use the notes and errors of `import_report`. `records`, `spreadsheet` and `tables` only forward names that
-the stubs and pickles of earlier releases use.
+All layers use the notes and errors of `import_report`.
 """

@@ -8,7 +8,6 @@ from array import array
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from functools import cached_property
-from itertools import compress, islice
 from struct import Struct
 from typing import TYPE_CHECKING, Any, Literal, Protocol
 
@@ -77,7 +76,6 @@ class RecordError(ValueError):
 LISTED_SKIPS = 1000
 """The maximum number of skipped rows that a result lists. The count includes all skipped rows."""
 
-_SAMPLED_KEYS = 100
 _HASH = Struct("q")
 _COUNT_OF_ONE = (1).to_bytes(4)
 
@@ -114,23 +112,6 @@ class CompactCounter:
                 counts.append(0)
                 buckets[number] = before + key + _COUNT_OF_ONE
         return counts
-
-
-class RepeatedKeys:
-    """Finds the values that occur more than once in a key column, and collects them in `found`.
-
-    Every key is counted, but `found` keeps at most `_SAMPLED_KEYS` duplicate values.
-    """
-
-    def __init__(self) -> None:
-        self.found: dict[str, None] = {}
-        self._counter = CompactCounter()
-
-    def add(self, values: Iterable[object]) -> None:
-        """Count more values of the key column, and record the duplicates. Blank values are ignored."""
-        keys = [key for value in values if value is not None and (key := str(value).strip())]
-        repeated = compress(keys, self._counter.add(keys))
-        self.found |= dict.fromkeys(islice(repeated, _SAMPLED_KEYS - len(self.found)))
 
 
 class ReplacedRows:

@@ -6,12 +6,11 @@ import re
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, Protocol
 
-from weaviate._compat.legacy_uuids import LegacyUuids
-from weaviate._compat.unsorted_sets import UNSORTED_COLUMN
 from weaviate._core.arguments import get_valid_uuid
 from weaviate._core.definitions import data_type_of, omit
 from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
 from weaviate.files.plan.content_uuids import ContentUuids
+from weaviate.files.plan.former_contents import FormerContents
 from weaviate.files.plan.import_plan import ASSIGNED
 from weaviate.files.plan.number_spellings import NumberSpellings
 from weaviate.files.values.cell_formats import ShownCell
@@ -59,7 +58,7 @@ class RowUuids:
         self._plan = plan
         self._may_have_converted = may_have_converted
         self._content = ContentUuids(plan, properties)
-        self._legacy = LegacyUuids(plan, properties, self._content)
+        self._former = FormerContents(plan, properties, self._content)
         self._uses_content = request.uuid == CONTENT
         self.has_key = bool(request.uuid or plan.names.uuid)
         """True if uuids come from a column, a function or the content, and are not all random."""
@@ -149,15 +148,17 @@ class RowUuids:
         uuid = self._content.uuid(content)
         if self.spellings:
             names = self.spellings.other_names
-            original = part.original_row(position)
-            candidates = [self._content.uuid(content, name) for name in names]
-            candidates += self._legacy.uuids(row, original, content, names, is_converted=is_converted)
-            if self._numbers:
-                candidates += self._numbers.uuids(content)
-                if UNSORTED_COLUMN in original:
-                    candidates += self._numbers.uuids(self._legacy.unsorted_content(original))
+            candidates = self._other_spellings(content, names)
+            if (former := self._former.of(row, content)) is not None:
+                uuids = self._other_spellings(former, [self._plan.request.class_name, *names])
+                candidates += self._former.marked(uuids, former, content)
             self._add_older(position, uuid, candidates)
         return uuid
+
+    def _other_spellings(self, content: JsonObject, class_names: Sequence[str]) -> list[str]:
+        """Return the uuids of a content under these names of the class, and with other spellings of its numbers."""
+        uuids = [self._content.uuid(content, name) for name in class_names]
+        return uuids + self._numbers.uuids(content) if self._numbers else uuids
 
     @cached_property
     def _numbers(self) -> NumberSpellings | None:

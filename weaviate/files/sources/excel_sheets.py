@@ -46,12 +46,6 @@ _UNSAVED = re.compile(rb'<c r="([A-Z]+)(\d+)"(?![^>]*t="str")[^>]*><f[^<]*</f>(?
 _LONGEST_FORMULA = 2**16
 
 
-class EscapedCell(str):  # noqa: SLOT000 - strings can't have slots
-    """A text cell whose `_xHHHH_` escapes were decoded. `written` is the raw text."""
-
-    written: str
-
-
 def escape_cell(text: str) -> str:
     """Escape the characters that a workbook's XML can't hold, such as control characters, as `_xHHHH_`."""
     return _NEEDS_ESCAPE.sub(lambda found: f"_x{ord(found[0]):04X}_", text)
@@ -236,9 +230,7 @@ def _text(cell: Any) -> str:
         return TypedCell(_format_cell(cell))
     if "_x" not in cell:
         return cell
-    text = EscapedCell(_ESCAPED.sub(lambda found: chr(int(found[1], 16)), cell))
-    text.written = cell
-    return text
+    return _ESCAPED.sub(lambda found: chr(int(found[1], 16)), cell)
 
 
 def _format_cell(cell: Any) -> str:

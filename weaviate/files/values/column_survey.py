@@ -28,7 +28,6 @@ from weaviate.types import is_list
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
-    from weaviate.files.import_report import RepeatedKeys
     from weaviate.files.values.type_inference import ValueType
 
 _CODE_COLUMN = re.compile(
@@ -73,8 +72,6 @@ class ColumnSurvey:
         self._has_strings = False
         self.some_strings: set[str] = set()
         """The distinct strings of a column whose type is inferred. They are collected only until there are two."""
-        self.repeats: RepeatedKeys | None = None
-        """Finds duplicate keys. Set for an `id` column that does not hold uuids, if its rows may already be stored."""
         self.test: Callable[[Any], bool] | None = None
         """A test that all values so far have passed. It becomes None when a value fails."""
         self.is_fixed = False
@@ -97,7 +94,7 @@ class ColumnSurvey:
 
     @property
     def _needs_each_value(self) -> bool:
-        return self._has_strings or self.repeats is not None or self.detection is not None
+        return self._has_strings or self.detection is not None
 
     def add(self, values: Sequence[Any]) -> None:
         """Add more values of the column to the survey. CSV and Excel files use `add_cells` instead."""
@@ -114,8 +111,6 @@ class ColumnSurvey:
             strings = [value for value in values if type(value) is str]
             self.strings.add([0] * len(strings), strings)
             self._has_strings = True
-        if self.repeats:
-            self.repeats.add(values)
         if self.detection:
             strings = [value for value in values if type(value) is str]
             self.detection.add([0] * len(strings), strings)
@@ -140,13 +135,11 @@ class ColumnSurvey:
             self.cells.add(lines, cells)
         if self.as_new is not None:
             self.as_new.add(lines, cells)
-        if self.repeats:
-            self.repeats.add(cells)
 
     def _start(self, first: Any) -> None:
         self.first = first
         if self._drops_uuids and is_uuid(first):
-            self.values = self.repeats = None
+            self.values = None
 
 
 class CellSurvey:
