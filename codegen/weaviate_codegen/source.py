@@ -65,7 +65,7 @@ def access(args: argparse.Namespace) -> Access:
             raise CodegenError(f"--api-key-env: {error}") from None
     for position, text in enumerate(args.header, start=1):
         try:
-            header = read_header(text, keeps_dollars=True)  # releases up to 0.6.0 sent each "$" as it is
+            header = read_header(text)
         except ValueError as error:
             raise CodegenError(f"--header: {error}") from None
         if header is None:

@@ -65,6 +65,11 @@ def marked_alias(definition: Mapping[str, Any]) -> str | None:
     return prefix + marks[0].removeprefix(_ALIAS).partition("=")[0]
 
 
+def has_unmarked_copy(checkpoint: Mapping[str, Any]) -> bool:
+    """Return True for a stored checkpoint of format 1. It lacks that number, and its copy has no mark."""
+    return "format" not in checkpoint
+
+
 def with_marks(definition: JsonObject, marks: Iterable[str]) -> JsonObject:
     """Return a class definition whose `schema.apply` marks are replaced by `marks`.
 

@@ -109,20 +109,15 @@ def read_variable(name: str) -> str:
     )
 
 
-def read_header(text: str, *, keeps_dollars: bool = False) -> tuple[str, str] | None:
+def read_header(text: str) -> tuple[str, str] | None:
     """Split "Name: value", and replace $VARIABLE and ${VARIABLE} in the value. Return None for a text of another form.
 
-    Raises `ValueError` for a variable that is not set. With `keeps_dollars`, it stays as it is written if it looks like
-    a part of a key, as in "pa$word".
+    Raises `ValueError` for a variable that is not set.
     """
-
-    def replace(found: re.Match[str]) -> str:
-        name = found[1] or found[2]
-        is_text = keeps_dollars and name not in os.environ and not _VARIABLE_NAME.fullmatch(name)
-        return found[0] if is_text else read_variable(name)
-
     match = _HEADER.fullmatch(text)
-    return None if match is None else (match[1], _VARIABLE.sub(replace, match[2].strip()))
+    if match is None:
+        return None
+    return match[1], _VARIABLE.sub(lambda found: read_variable(found[1] or found[2]), match[2].strip())
 
 
 def escape_unknown_characters() -> None:

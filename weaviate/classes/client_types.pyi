@@ -1,12 +1,10 @@
 """All that the stubs of `weaviate-codegen classes --client` import, beside the names of `weaviate.classes`.
 
-Users commit those stubs, so a name that they use may move behind this module, but never leave it.
+Users commit those stubs, so keep each name that the stubs of the last release use.
 """
 
 from weaviate_graphql import arguments
 
-from weaviate._compat import entries
-from weaviate._compat import released_clients as clients
 from weaviate.async_client import AsyncRestT_co
 from weaviate.classes._typing import by_checker as checker
 from weaviate.classes._typing import checks, dicts, queries, tables
@@ -32,9 +30,7 @@ __all__ = [
     "arguments",
     "checker",
     "checks",
-    "clients",
     "dicts",
-    "entries",
     "queries",
     "resources",
     "tables",

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, cast, overload
 
 from weaviate._core.definitions import has_tenants, properties_by_name, section, vectors_by_name
-from weaviate._core.marks import marked_alias, split_version
 from weaviate.classes.class_definition import definition_of
 from weaviate.classes.record import properties_of
 from weaviate.classes.relations import Nesting, Reference
@@ -65,14 +64,8 @@ class Verifier:
 
 def differences(schema: Mapping[str, Any], models: Iterable[type[Model]]) -> list[str]:
     """Compare typed classes with a schema, and return a message for each difference. Extra classes are ignored."""
-    if hasattr(schema, "__await__"):
-        cast("Any", schema).close()
-        raise TypeError("verify of this module takes no AsyncClient: run weaviate-codegen classes again")
     classes: list[JsonObject] = schema.get("classes") or []
-    # Modules of version 0.3.0 and older hand over the schema alone, so the mark has to name the alias.
-    # Of two classes with that mark, the newer one is an unfinished copy.
-    newest_first = sorted(classes, key=lambda item: split_version(item.get("class", "")), reverse=True)
-    by_name = {marked_alias(item): item for item in newest_first} | {item.get("class"): item for item in classes}
+    by_name = {item.get("class"): item for item in classes}
     return [line for model in models for line in _of_class(model, by_name.get(model.__collection__))]
 
 

@@ -11,7 +11,6 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Self, TypeAlias
 from urllib.parse import unquote_plus, urlencode, urljoin, urlsplit
 
-from weaviate._compat.pickles import upgrade_pickles
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.flow import Send
 from weaviate.connect.header_functions import CredentialsUnavailableError
@@ -128,7 +127,6 @@ def _is_local(host: str) -> bool:
     return address.is_loopback or address.is_link_local or address.is_unspecified
 
 
-@upgrade_pickles
 @dataclass(frozen=True, slots=True)
 class IdentityProvider:
     """Sends requests to an identity provider, with none of the client's headers.

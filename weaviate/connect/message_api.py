@@ -6,7 +6,6 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 from urllib.parse import unquote
 
-from weaviate._compat.pickles import former_names
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.connect.operations import message_call, object_or_none, unexpected_status
@@ -22,8 +21,6 @@ if TYPE_CHECKING:
     from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Request, Response
     from weaviate.types import JsonObject
-else:
-    __getattr__ = former_names(__name__)
 
 FIRST_WITH_MESSAGES = (1, 38, 3)
 MESSAGE_PATH = "/v1/grpc-web/"

@@ -5,7 +5,6 @@ from __future__ import annotations
 import sys
 from typing import TYPE_CHECKING, Any, Protocol
 
-from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import type_name
 from weaviate.connect.exchange import Exchange, parse_url
 from weaviate.connect.network import default_headers
@@ -46,7 +45,6 @@ def _comes_from(library: str, transport: object) -> bool:
     return any(base is renamed or base.__module__.partition(".")[0] == library for base in type(transport).__mro__)
 
 
-@upgrade_pickles
 class _UserTransport:
     def __init__(self, transport: Any, url: ServerUrl, max_response_bytes: int = 2**30) -> None:
         libraries = [name for name in ("httpx", "httpx2") if _comes_from(name, transport)]

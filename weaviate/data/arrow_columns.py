@@ -9,7 +9,6 @@ from functools import partial
 from itertools import accumulate
 from typing import TYPE_CHECKING, Any, TypeAlias, cast
 
-from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import PRIMITIVE_TYPES
 from weaviate._core.definitions import (
     base_type_of,
@@ -36,7 +35,6 @@ ArrowTable: TypeAlias = Any
 _TOO_PRECISE = re.compile(r"(\.\d{6})\d+")
 
 
-@upgrade_pickles
 class ArrowColumns:
     """The columns of an export: `id`, a column for each property, and `vector` or `vectors.NAME` for each vector.
 

@@ -7,7 +7,6 @@ import weakref
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, cast
 
-from weaviate._compat.pickles import upgrade_pickles
 from weaviate._core.arguments import check_minimum, check_type, count_text
 from weaviate._core.imports import optional_package
 from weaviate._core.objects import as_array, with_default_vector, with_each_vector
@@ -37,7 +36,6 @@ T = TypeVar("T")
 B = TypeVar("B", bound="BackgroundThreads[UuidRange | None] | BackgroundTasks[UuidRange | None]")
 
 
-@upgrade_pickles
 class ObjectBatch(Generic[T]):
     """One batch of objects from an export. Iterate over the objects, or convert the batch to a table.
 

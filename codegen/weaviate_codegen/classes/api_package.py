@@ -35,7 +35,7 @@ def api_of(stub: str) -> str | None:
 
 
 def check_api(api: str, stub: Path) -> None:
-    """Raise an error if the package `api` can't be found or has no `graphql/arguments.pyi`.
+    """Raise an error if the package `api` can't be found.
 
     Type checkers ignore errors in the generated stub, so they would not report the broken import.
     """
@@ -43,13 +43,8 @@ def check_api(api: str, stub: Path) -> None:
     if not all(step.isidentifier() for step in steps):
         raise CodegenError(f"--api is {api!r}: give the name that programs import, such as my_api or app.my_api")
     roots = [*stub.absolute().parents, Path(), *map(Path, sys.path)]
-    found = [folder for root in roots if (folder := root.joinpath(*steps, "graphql")).is_dir()]
-    if not found:
+    if not any(root.joinpath(*steps, "graphql", "arguments.pyi").is_file() for root in roots):
         raise CodegenError(
             f"the package {api} of --api was not found: write it with `weaviate-codegen all`. "
             f"To use the installed types, delete {stub.name} and give --client without --api"
-        )
-    if not found[0].joinpath("arguments.pyi").is_file():
-        raise CodegenError(
-            "the package is from before version 0.6.0: run `weaviate-codegen all` again", found[0].parent
         )

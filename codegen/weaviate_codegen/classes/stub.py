@@ -88,23 +88,6 @@ def check_module(
     return [] if _digest(classes) in text and api in {None, api_of(text)} else [f"differs  {beside}"]
 
 
-def upgrade_note(out: Path) -> str | None:
-    """Return a note if the stub of a module is from an earlier version, and a new one would be better."""
-    beside = out.with_suffix(".pyi")
-    text = (read_module(beside) or "") if _is_generated(beside) else None
-    if text is None or "resources.CheckedClient" in text:
-        return None
-    if "client_types" in text:
-        return (
-            f"note: {beside} is from version 0.7.0. With it, type checkers miss wrong names and dicts in calls by a "
-            "class name, and writes without a tenant. Generate it again."
-        )
-    return (
-        f"note: {beside} is from before version 0.7.0. Generate it again for a smaller stub that also works in ty "
-        "and pyrefly, and that gets the new arguments of each upgrade."
-    )
-
-
 def _is_generated(path: Path) -> bool:
     return path.is_file() and path.read_bytes().startswith(header("classes").rstrip().encode())
 

@@ -50,23 +50,13 @@ class Document:
     facts: Facts
     where: str
     names: dict[str, str] = field(default_factory=dict[str, str])
-    """The server's names of the types by path. Documents of 0.1.0 and 0.2.0 have none."""
+    """The server's names of the types by path. A stored document may lack them."""
 
     def to_bytes(self) -> bytes:
         """Return the document as it is stored. The same facts give the same bytes."""
         content = {"weaviate": self.version, "classes": self.classes, "facts": self.facts}
         names = {"names": self.names} if self.names else {}
         return (json.dumps({**content, **names}, indent=1, ensure_ascii=False) + "\n").encode()
-
-    def in_format_of(self, path: Path) -> Document:
-        """Return the document in the format of the file at `path`, so that `--check` can compare the two.
-
-        Files written by 0.1.0 and 0.2.0 have no type names and no "Property." facts.
-        """
-        if not path.is_file() or b'"names":' in path.read_bytes():
-            return self
-        facts = {place: type_ for place, type_ in self.facts.items() if not place.startswith("Property.")}
-        return Document(self.version, self.classes, facts, self.where)
 
 
 class NoIntrospectionError(CodegenError):

@@ -61,14 +61,12 @@ def known_to(folder: Path, documents: Sequence[Document]) -> list[Document]:
     """Return those of `documents` that the existing package in `folder` was generated with.
 
     `--check` uses only these, so that a snapshot from a later release does not count as a difference. Without a
-    readable package, all are returned. A package from 0.1.0, which has the server version in its first line, used none.
+    readable package, all are returned.
     """
     try:
         text = (folder / "features.py").read_text("utf-8")
     except (OSError, ValueError):
         return list(documents)
-    if " for Weaviate " in text.partition("\n")[0]:
-        return []
     versions = text.partition("VERSIONS: ")[2].partition(")")[0]
     return [each for each in documents if f'"{each.version}"' in versions]
 

@@ -15,8 +15,8 @@ if TYPE_CHECKING:
 
 
 _PREFIXES = ("", "Async")
-_IN_RELEASED_ORDER = {"DataObject.export", "DataObject.iterate", "DataObject.replace", "DataObject.update"}
-"""The methods whose real overloads start with the same one as in released versions."""
+_IN_REAL_ORDER = {"DataObject.export", "DataObject.iterate", "DataObject.replace", "DataObject.update"}
+"""The methods that keep the order of their real overloads, so that mypy sees the usual call behind a decorator."""
 
 RESOURCES_BY_CHECKER = '''\
 """The resources of `clients.pyi` that mypy reads in another form. `by_checker.pyi` explains the conditions."""
@@ -73,8 +73,8 @@ def _resources(sources: Sources, prefix: str, usable: str, states: str) -> Itera
 def resources_for_mypy(sources: Sources) -> Iterator[str]:
     """Yield subclasses of the real resources, in which the overloads that require a tenant come first.
 
-    Behind a decorator, mypy sees only the first overload. With this order, it accepts a multi-tenant class there, as
-    it did for released versions. No editor takes its signature help from mypy.
+    Behind a decorator, mypy sees only the first overload. With this order, it accepts a multi-tenant class there.
+    No editor takes its signature help from mypy.
     """
     for index, prefix in enumerate(_PREFIXES):
         for name in "Batch", "Reference", "DataObject":
@@ -88,7 +88,7 @@ def resources_for_mypy(sources: Sources) -> Iterator[str]:
                 yield f"    reference: {prefix}Reference[Usable_contra]"
             for method, definitions in methods.items():
                 signatures = definitions[:-1]  # the last is the implementation
-                if any(map(_requires_tenant, signatures)) and f"{name}.{method}" not in _IN_RELEASED_ORDER:
+                if any(map(_requires_tenant, signatures)) and f"{name}.{method}" not in _IN_REAL_ORDER:
                     yield from overloads(sorted(signatures, key=_requires_tenant, reverse=True), Checker.MYPY)
 
 

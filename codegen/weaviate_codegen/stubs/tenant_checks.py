@@ -25,11 +25,8 @@ _KWARGS = Parameter("**rest", "Any", None, is_keyword=True)
 
 
 def needs_tenant(definitions: Sequence[Signature]) -> bool:
-    """Return True if the real overloads of a method ask for a tenant, and a stub does too.
-
-    Programs with a stub may call `update_objects` without one, because released stubs accept that.
-    """
-    return any(each.self_type for each in definitions) and definitions[-1].name != "update_objects"
+    """Return True if the real overloads of a method ask for a tenant."""
+    return any(each.self_type for each in definitions)
 
 
 def tenant_checks(definitions: Sequence[Signature], checker: Checker) -> list[Signature]:

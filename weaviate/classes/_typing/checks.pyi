@@ -72,7 +72,7 @@ class StrictNames(
     Names[_Where, _Unfit, _Property, _Sort, _Text, _Keywords],
     Generic[_Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Boost],
 ):
-    """The names of a class in a `--strict` module, from 0.7.0 on."""
+    """The names of a class in a `--strict` module."""
 
     boost: _Boost
 
@@ -84,11 +84,11 @@ class _AnyText(Protocol):
 class LenientNames(Names[_Where, _Unfit, _Property, _Sort, _Text, _Keywords]):
     """The names of a class in a module without `--strict`."""
 
-    hybrid_keywords: _Keywords | _AnyText  # as in 0.5.0
+    hybrid_keywords: _Keywords | _AnyText
     is_lenient: None
 
 class LenientClassNames(LenientNames[_Where, _Unfit, _Property, _Sort, _Text, _Keywords | _AnyText]):
-    """The same for a typed class, whose clauses took any name and dict in 0.5.0.
+    """The same for a typed class, whose clauses take any name and dict.
 
     A keyword may have any boost, as in "title^1.5", so no list of literals has all keywords.
     """

@@ -128,7 +128,3 @@ class AsyncQueryBeforeDo(
     def __reranked__(
         self: AsyncQueryBeforeDo[A, V, RerankingRow[Result], _Other, _State_co, Checks_co],
     ) -> AsyncQueryBeforeDo[A, V, Result, _Other, _State_co, Checks_co]: ...
-
-# The stubs of 0.6.0 use these names.
-SelectedGet = QueryBeforeDo
-AsyncSelectedGet = AsyncQueryBeforeDo
