@@ -73,7 +73,9 @@ def _near(request: ClassRequest, vectors: dict[str, DeclaredVector]) -> Flow[Cla
 def _hybrid(request: ClassRequest, vectors: dict[str, DeclaredVector]) -> Flow[ClassRequest]:
     search = request.arguments["hybrid"]
     if len(vectors) > 1:
-        raise QueryValueError("with embed, a hybrid search takes one target")
+        raise QueryValueError(
+            f"embed has the targets {sorted(vectors)} of a hybrid search: pass one of them as target="
+        )
     vector = yield from _query_vector(next(iter(vectors.values())), search.get("query"))
     return request.changed(hybrid=search | {"vector": vector})
 

@@ -34,6 +34,9 @@ if TYPE_CHECKING:
 
 NO_VECTOR = "the embedding function gave no vector for its text"
 
+_FIRST_TO_REMOVE_VECTORS = (1, 30)
+"""The oldest version on which a patch with `vector: []` was seen to work. 1.27 fails with the status 500."""
+
 
 class DeclaredVector(NamedTuple):
     """A vector that the client computes. `names` are those under which a write or a read can have it."""
@@ -43,6 +46,8 @@ class DeclaredVector(NamedTuple):
     embed: Embed
     sources: Sequence[str]
     is_multi: bool
+    is_removable: bool
+    """True if the server removes the vector for a patch with an empty one."""
 
     def text(self, values: Mapping[str, Any]) -> str | None:
         """Return the text to embed for an object with these properties, or None if it is blank."""
@@ -60,6 +65,20 @@ class DeclaredVector(NamedTuple):
             batch = different[start : start + self.embed.batch_size]
             vectors.update(zip(batch, map(self.fitted, (yield from call_model(self.embed, batch))), strict=True))
         return vectors
+
+    def remove(self, patch: JsonObject, level: str | None) -> Flow[JsonObject]:
+        """Return a patch that leaves no text, and now no vector either. Raises `ValueError` if no patch can do that."""
+        if self.is_removable:
+            return patch | {"vector": []}
+        name, tenant = patch["class"], patch.get("tenant")
+        stored = yield from get_object(patch["id"], name, include="vector", consistency_level=level, tenant=tenant)
+        if stored is None or self.found_in(vectors_of(stored)) is None:
+            return patch
+        raise ValueError(
+            f"the update leaves no text for the {vector_title(self.name)} of {name}, and the server can't remove that "
+            "vector in an update. Write the whole object with data_object.replace, and pass any vectors that embed= "
+            "does not compute as vector="
+        )
 
     def fitted(self, vector: Any) -> list[Any]:
         """Return a checked vector, without the outer axis of the shape (1, n) unless it is a multi-vector."""
@@ -116,8 +135,9 @@ class DeclaredClass:
                 return body  # the patch reports the missing object
             values = section(stored, "properties") | values
         texts = [(vector, vector.text(values)) for vector in outdated]
-        for vector in (vector for vector, text in texts if text is None):
-            body = without_vector(body, vector)
+        for vector, text in texts:  # first, so that a refusal costs no embedding
+            if text is None:
+                body = yield from vector.remove(body, level)
         for vector, text in texts:
             if text:
                 body = with_vector(body, vector, (yield from vector.compute([text]))[text])
@@ -131,14 +151,11 @@ def with_vector(body: JsonObject, vector: DeclaredVector, numbers: list[Any]) ->
     return body | vector_fields(vectors_of(body) | {vector.name: numbers})
 
 
-def without_vector(patch: JsonObject, vector: DeclaredVector) -> JsonObject:
-    """Return a patch that removes the vector of a blank text. Raises `ValueError` if no patch can do that."""
-    if vector.name != UNNAMED:
-        raise ValueError(
-            f"the update leaves no text for the {vector_title(vector.name)}, and can't remove that vector: "
-            "replace the object with batch.import_objects"
-        )
-    return patch | {"vector": []}
+class _Declaration(NamedTuple):
+    """An `Embed`, and the server's names of its sources."""
+
+    embed: Embed
+    sources: Sequence[str]
 
 
 class Declarations:
@@ -149,19 +166,15 @@ class Declarations:
             raise TypeError(
                 f'embed must be a dict such as {{"Article": Embed(function, "title")}}, {type_name(argument)} was given'
             )
-        self._by_class: dict[str, Any] = {}
-        self._sources: dict[tuple[str, str], str] = {}
+        self._by_class: dict[str, dict[str, _Declaration]] = {}
         for key, given in argument.items():
             name = class_name_of(key, "each key of embed")
             if name in self._by_class:
                 raise ValueError(f"embed has two entries for {name}: keep one")
-            self._by_class[name] = dict(given) if is_mapping(given) else given
-            for embed in given.values() if is_mapping(given) else [given]:
-                _check_embed(embed, is_async=is_async)
-                self._sources |= {(name, source): _server_name(source, key) for source in text_names(embed)}
-
-    def __contains__(self, name: str) -> bool:
-        return name in self._by_class
+            by_vector = given if is_mapping(given) else {UNNAMED: given}
+            self._by_class[name] = {
+                vector: _declaration(embed, key, is_async=is_async) for vector, embed in by_vector.items()
+            }
 
     def find(self, connection: BaseConnection, name: str, *subjects: object) -> Flow[DeclaredClass | None]:
         """Return the declaration for a class or an alias, or None. `subjects` are the call's typed class or object."""
@@ -176,7 +189,7 @@ class Declarations:
         if known.is_current:
             found: DeclaredClass = known.value
             return found
-        found = self._fit(name, declared_name, (yield from look_up_class(name, node_first=True)))
+        found = self._fit(name, declared_name, (yield from look_up_class(name, node_first=True)), catalog.apis.release)
         sources = {source for vector in found.vectors for source in vector.sources}
         if found.properties is None or sources.issubset(found.properties):  # auto-schema may soon add the others
             catalog.keep(key, found)
@@ -199,34 +212,48 @@ class Declarations:
         catalog.keep(key, value=True)
         return None
 
-    def _fit(self, name: str, declared_name: str, found: ClassLookUp) -> DeclaredClass:
+    def _fit(self, name: str, declared_name: str, found: ClassLookUp, release: tuple[int, ...]) -> DeclaredClass:
         """Check a declaration against its class. Raises `ValueError` if it can't give the right vectors."""
         definition = found.definition or {}
-        of_class = vectors_by_name(definition)
-        properties = properties_by_name(definition)
-        given = self._by_class[declared_name]
-        embeds: dict[str, Embed] = {UNNAMED: given} if isinstance(given, Embed) else given
         vectors: list[DeclaredVector] = []
-        for vector_name, embed in embeds.items():
-            stored_name = _stored_name(vector_name, definition) if of_class else vector_name
-            if (module := module_of(of_class.get(stored_name, {}))) != "none":
-                raise ValueError(f"{module} computes the {vector_title(stored_name)} of {name}: leave it out of embed")
-            sources = [self._sources[declared_name, source] for source in text_names(embed)]
-            for source in sources:
-                if source in properties and data_type_of(properties[source]) not in {"string", "text"}:
-                    raise ValueError(f"embed names {name}.{source}, which is no text")
-            names = {stored_name, vector_name}
-            if len(of_class) == 1 or names & {UNNAMED, DEFAULT_VECTOR}:  # the server takes these for each other
-                names |= {UNNAMED, DEFAULT_VECTOR} - of_class.keys()
-            is_multi = stored_name in multi_vector_names(definition)
-            vectors.append(DeclaredVector(stored_name, frozenset(names), embed, sources, is_multi))
+        for given_name, (embed, sources) in self._by_class[declared_name].items():
+            stored_name = _stored_name(given_name, definition)
+            _check_fit(name, definition, stored_name, sources)
+            vectors.append(
+                DeclaredVector(
+                    stored_name,
+                    _all_names({given_name, stored_name}, vectors_by_name(definition).keys()),
+                    embed,
+                    sources,
+                    is_multi=stored_name in multi_vector_names(definition),
+                    is_removable=stored_name == UNNAMED and release >= _FIRST_TO_REMOVE_VECTORS,
+                )
+            )
         is_hidden = found.may_exist and found.definition is None
-        return DeclaredClass(name, vectors, found.definition, None if is_hidden else list(properties))
+        return DeclaredClass(name, vectors, found.definition, None if is_hidden else properties_by_name(definition))
+
+
+def _check_fit(class_name: str, definition: JsonObject, name: str, sources: Iterable[str]) -> None:
+    module = module_of(vectors_by_name(definition).get(name, {}))
+    if module != "none":
+        raise ValueError(f"{module} computes the {vector_title(name)} of {class_name}: leave it out of embed")
+    properties = properties_by_name(definition)
+    for source in sources:
+        if source in properties and (data_type := data_type_of(properties[source])) not in {"string", "text"}:
+            raise ValueError(f"embed names {class_name}.{source}, which has the type {data_type}: name only texts")
+
+
+def _all_names(names: set[str], of_class: Collection[str]) -> frozenset[str]:
+    """Add the names that the server takes for a vector: the unnamed one and `default` can stand for each other."""
+    interchangeable = {UNNAMED, DEFAULT_VECTOR}
+    if len(of_class) == 1 or names & interchangeable:
+        return frozenset(names | interchangeable.difference(of_class))
+    return frozenset(names)
 
 
 def _stored_name(name: str, definition: JsonObject) -> str:
     known = vectors_by_name(definition)
-    if name in known:
+    if name in known or not known:
         return name
     if name == UNNAMED and len(known) == 1:
         return next(iter(known))
@@ -236,16 +263,18 @@ def _stored_name(name: str, definition: JsonObject) -> str:
     )
 
 
-def _check_embed(embed: object, *, is_async: bool) -> None:
+def _declaration(embed: object, owner: object, *, is_async: bool) -> _Declaration:
+    """Check one value of the argument `embed`. `owner` is its key."""
     if not isinstance(embed, Embed):
         raise TypeError(f'embed must have values such as Embed(model.encode, "title"), {type_name(embed)} was given')
     if not text_names(embed):
         raise TypeError("in embed, the text must be a property or a list of properties, so that updates can follow it")
     if not is_async and (iscoroutinefunction(embed.function) or iscoroutinefunction(embed.query)):
         raise TypeError("the embedding function is a coroutine function: use AsyncClient, or a blocking function")
+    return _Declaration(embed, [_server_name(source, owner) for source in text_names(embed)])
 
 
-def _server_name(source: str, owner: Any) -> str:
+def _server_name(source: str, owner: object) -> str:
     """Return the server's name of a property, which a string may give by its Python name in a typed class."""
     path = getattr(getattr(owner, source, None), "path", None)
     return str(path()[0]) if path else property_name_of(source)

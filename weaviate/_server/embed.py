@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import KW_ONLY, dataclass, replace
 from functools import partial
 from inspect import iscoroutine
-from typing import TYPE_CHECKING, Any, TypeAlias, cast
+from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
 
 from weaviate._core.arguments import check_minimum, type_name
 from weaviate._core.uuids import is_blank
@@ -15,11 +15,16 @@ from weaviate.types import is_list_or_tuple
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Iterable, Sequence
 
-    from weaviate.classes.expressions import Selectable
     from weaviate.connect.flow import Flow
     from weaviate.types import ArrayLike, Vector
 
     _Vectors: TypeAlias = Iterable[Vector | None] | ArrayLike
+
+
+class TextProperty(Protocol):
+    """A `text` property of a typed class, such as `Article.title`."""
+
+    def _value(self) -> str: ...
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,10 +37,10 @@ class Embed:
     * `function`: takes a list of texts, and returns a list, matrix or generator with their vectors, in the same order.
       None or an empty vector makes that row fail. `AsyncClient` awaits a coroutine function, and runs any other
       function in a thread.
-    * `text`: the property or column to embed, or a function that takes a row and returns its text. Use a function for a
-      nested value or an optional key. A row whose text is None or blank gets no vector. The texts of a list of
-      properties are joined by line breaks. `embed=` takes only properties.
-    * `query`: takes the text of a search, and returns its vector. Default: `function([text])`.
+    * `text`: the property or column to embed, or a list of them, whose texts are joined by line breaks. A row whose
+      text is None or blank gets no vector. `vector=` also takes a function that returns the text of a row, as for a
+      nested value.
+    * `query`: takes the one text of a search, and returns its vector. Default: `function([text])`.
     * `batch_size`: the maximum number of texts in one call.
 
     Skipped and invalid rows are not embedded. A dry run embeds nothing, and its failed rows show the vector `[0.0]`.
@@ -54,7 +59,7 @@ class Embed:
     """
 
     function: Callable[[list[str]], _Vectors | Awaitable[_Vectors]]
-    text: str | Selectable[Any] | Sequence[str | Selectable[Any]] | Callable[[Any], str | None]
+    text: str | TextProperty | Sequence[str | TextProperty] | Callable[[Any], str | None]
     _: KW_ONLY
     query: Callable[[str], Vector | Awaitable[Vector]] | None = None
     batch_size: int = 64

@@ -1,126 +1,175 @@
-"""Gives the changes of `update_objects` the vectors of the client's `embed`, in batches and in the caller's thread."""
+"""Gives the changes of `update_objects` the vectors of the client's `embed`.
+
+The model runs in batches, and in the caller's thread, because the tokenizers of many models are not thread-safe.
+"""
 
 from __future__ import annotations
 
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
-from weaviate._core.definitions import omit, section
-from weaviate._core.objects import vector_fields, vectors_of
-from weaviate._server.declared_vectors import with_vector, without_vector
-from weaviate.files.jobs.stored_texts import is_carried
+from weaviate._core.definitions import expiry_filter, properties_by_name, section
+from weaviate._core.objects import vectors_of
+from weaviate._server.declared_vectors import with_vector
+from weaviate._server.error_texts import is_tenant_missing
+from weaviate.connect.flow import concurrently
+from weaviate.exceptions import WeaviateBaseError
+from weaviate.files.jobs.unnamed_columns import drop_unnamed_columns
 from weaviate.files.sources.base_source import ROW_ERRORS
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Sequence
 
     from weaviate._server.declared_vectors import DeclaredClass, DeclaredVector
     from weaviate.connect.flow import Flow
-    from weaviate.files.jobs.row_import import RowImport
+    from weaviate.files.jobs.import_planner import ImportPlanner
     from weaviate.files.jobs.update_changes import Change, Changes
+    from weaviate.files.plan.row_reader import ReadPart
     from weaviate.types import JsonObject
+
+_READS_AT_ONCE = 4
+
+
+class _Outcome(NamedTuple):
+    """The properties that an object has after a change. `is_new` is True if a read has not found the object."""
+
+    values: JsonObject
+    is_new: bool
 
 
 class DeclaredChanges:
-    """Holds changes from the first one that writes a source, so that the rows of one object keep their order."""
+    """Holds changes from the first one that may need a vector, so that the rows of one object keep their order."""
 
-    def __init__(self, declared: DeclaredClass, rows: RowImport, changes: Changes) -> None:
+    def __init__(self, declared: DeclaredClass, planner: ImportPlanner, changes: Changes, level: str | None) -> None:
         self.held: list[Change] = []
         self._declared = declared
-        self._rows = rows
+        self._planner = planner
         self._changes = changes
-        self._request = rows.request
-        self._vectors = [each for each in declared.vectors if each.names.isdisjoint(rows.request.given_vectors.embeds)]
+        self._level = level
+        self._creates = planner.request.creates
+        own_embeds = planner.request.given_vectors.embeds
+        self._vectors = [vector for vector in declared.vectors if vector.names.isdisjoint(own_embeds)]
         self._size = min((vector.embed.batch_size for vector in self._vectors), default=1)
+        self._has_failed = False
 
-    @property
-    def is_full(self) -> bool:
-        """True if the held changes fill a call of the model."""
-        return len(self.held) >= self._size
+    def drop_columns(self, read: ReadPart) -> None:
+        """Remove the vectors that the model replaces from a chunk of rows."""
+        drop_unnamed_columns(self._planner, read, self._vectors)
 
     def hold(self, change: Change) -> bool:
-        """Keep a change for `embed`. Return False if it can be sent as it is."""
-        if self.held or any(self._may_outdate(vector, change) for vector in self._vectors):
+        """Keep a change for `embed`. Return False if it can be sent as it is. A dry run embeds nothing."""
+        if self.held or (self._open_vectors(change) and not self._planner.is_dry):
             self.held.append(change)
         return bool(self.held)
 
-    def _may_outdate(self, vector: DeclaredVector, change: Change) -> bool:
-        if self._request.vector is not None and vector.found_in(vectors_of(change.body)) is not None:
-            return False
-        return self._request.creates or _writes(vector, change)
+    def is_due(self, *, is_last: bool) -> bool:
+        """Return True if `embed` should run now. A model that has failed is not called again."""
+        return len(self.held) >= (1 if is_last else self._size) and not self._has_failed
 
     def embed(self, unfinished: Iterable[Change]) -> Flow[list[Change]]:
-        """Return the held changes with their vectors, or with an `error`. `unfinished` ones may not be stored yet."""
-        overlays: dict[str, JsonObject] = {}
-        for change in unfinished:
-            overlays.setdefault(change.body["id"], {}).update(change.body["properties"])
+        """Release one batch of changes, with their vectors or an `error`. `unfinished` ones may not be stored yet."""
+        self._has_failed = True  # unless the last line is reached
+        earlier = list(unfinished)  # before the read, during which some of them may end
         changes: list[Change] = []
-        for change in self.held:
-            self._declared.check_sources({*self._rows.main.plan.properties, *change.body["properties"]})
+        for change in self.held[: self._size]:
+            self._declared.check_sources({*self._planner.main.plan.properties, *change.body["properties"]})
             changes.append((yield from self._changes.locate(change))._replace(own_uuids=()))
-        uuids = {change.body["id"] for change in changes if self._needs_object(change)}
-        stored = yield from self._rows.planner.stored_texts.read(self._rows.main, uuids)
-        merged: list[JsonObject] = []
-        for change in changes:
-            uuid = change.body["id"]
-            if uuid not in stored and uuid not in overlays and self._request.creates:
-                with suppress(*ROW_ERRORS):  # the row fails when it is sent
-                    overlays[uuid] = self._changes.creation(change)["properties"]
-            overlays[uuid] = overlays.get(uuid, {}) | change.body["properties"]
-            merged.append(section(stored.get(uuid, {}), "properties") | overlays[uuid])
+        outcomes = yield from self._outcomes(changes, earlier)
         for vector in self._vectors:
-            yield from self._embed_vector(vector, changes, merged, stored)
-        self.held = []
+            yield from self._embed_vector(vector, changes, outcomes)
+        del self.held[: self._size]
+        self._has_failed = False
         return changes
 
-    def _needs_object(self, change: Change) -> bool:
-        """Return True if a change lacks a source, or has a vector from a column that may be that of the old text."""
-        return any(
-            vector.found_in(vectors_of(change.body)) is not None
-            or not change.body["properties"].keys() >= {*vector.sources}
-            for vector in self._vectors
-            if self._may_outdate(vector, change)
-        )
+    def _open_vectors(self, change: Change) -> list[DeclaredVector]:
+        """Return the vectors that a change does not give, although it writes a source or may create the object."""
+        given = vectors_of(change.body)
+        lacking = [vector for vector in self._vectors if vector.found_in(given) is None]
+        return [vector for vector in lacking if self._creates or _writes_source(change, vector)]
 
-    def _embed_vector(
-        self, vector: DeclaredVector, changes: list[Change], merged: list[JsonObject], stored: dict[str, JsonObject]
-    ) -> Flow[None]:
+    def _outcomes(self, changes: Sequence[Change], earlier: Sequence[Change]) -> Flow[list[_Outcome]]:
+        """Merge each change into its object. Only the objects of changes that lack a source are read."""
+        unknown = {
+            change.body["id"]
+            for change in changes
+            for vector in self._open_vectors(change)
+            if not change.body["properties"].keys() >= {*vector.sources}
+        }
+        objects = yield from self._read_sources(sorted(unknown))
+        for change in changes:
+            uuid = change.body["id"]
+            if change.expiring and uuid in objects and not (yield from change.expiring.has(uuid)):
+                del objects[uuid]  # the upsert replaces an expired object
+        outcomes: list[_Outcome] = []
+        for change in [*earlier, *changes]:
+            uuid = change.body["id"]
+            is_new = uuid in unknown and uuid not in objects
+            objects[uuid] = self._new_values(change) if is_new else objects.get(uuid, {}) | change.body["properties"]
+            outcomes.append(_Outcome(objects[uuid], is_new))
+        return outcomes[len(earlier) :]
+
+    def _new_values(self, change: Change) -> JsonObject:
+        """Return the properties with which an upsert creates an object. They may have defaults."""
+        with suppress(*ROW_ERRORS):  # the row fails when it is sent
+            if self._creates:
+                return section(self._changes.creation(change), "properties")
+        return section(change.body, "properties")
+
+    def _read_sources(self, uuids: list[str]) -> Flow[dict[str, JsonObject]]:
+        """Return by uuid the properties of the objects that exist. They include all sources."""
+        main, look_up = self._planner.main, self._planner.look_up
+        if not uuids:
+            return {}
+        try:
+            objects, unclear = yield from self._query_sources(uuids)
+            alone = yield from concurrently([look_up.read(main, uuid) for uuid in unclear], _READS_AT_ONCE)
+        except WeaviateBaseError as error:
+            if not is_tenant_missing(str(error)):  # an upsert may create the tenant
+                raise
+            return {}
+        objects |= dict(zip(unclear, alone, strict=True))
+        return {uuid: section(item, "properties") for uuid, item in objects.items() if item}
+
+    def _query_sources(self, uuids: list[str]) -> Flow[tuple[dict[str, JsonObject | None], list[str]]]:
+        """Return the objects that one query shows, and the uuids of those that must be read alone."""
+        from weaviate.files.jobs.stored_values import StoredValues  # other updates need no graphql-core
+
+        planner = self._planner
+        definition = planner.main.plan.definition or {}
+        sources = {source for vector in self._vectors for source in vector.sources}
+        # Auto-schema may have added a source since the class was read. And a query hides expired objects.
+        if not sources <= properties_by_name(definition).keys() or expiry_filter(definition):
+            return {}, uuids
+        found = yield from StoredValues(planner.connection, planner.look_up, planner.main, sources, ()).read(uuids)
+        return dict(found.objects), sorted(found.unclear)
+
+    def _embed_vector(self, vector: DeclaredVector, changes: list[Change], outcomes: Sequence[_Outcome]) -> Flow[None]:
+        """Replace each of `changes` that outdates one vector."""
         texts: dict[int, str] = {}
-        for index, change in enumerate(changes):
-            found = stored.get(change.body["id"])
-            if change.error or not self._may_outdate(vector, change) or (found and not _writes(vector, change)):
+        for index, (change, (values, is_new)) in enumerate(zip(changes, outcomes, strict=True)):
+            if change.error or vector not in self._open_vectors(change):
                 continue
             try:
-                text = vector.text(merged[index])
-                given = vector.found_in(vectors_of(change.body))
-                if given is not None and not is_carried(vector, given, text, found):
+                if not (is_new or _writes_source(change, vector)):
                     continue
-                bare = _bare(change.body, vector)
-                changes[index] = change._replace(body=bare)
-                if text:
+                if text := vector.text(values):
                     texts[index] = text
-                elif _writes(vector, change) and (found or not self._needs_object(changes[index])):
-                    changes[index] = change._replace(body=without_vector(bare, vector))
+                elif not is_new:
+                    changes[index] = change._replace(body=(yield from vector.remove(change.body, self._level)))
             except ROW_ERRORS as error:
                 changes[index] = change._replace(error=error)
         computed = yield from vector.compute(texts.values())
         for index, text in texts.items():
-            change = changes[index]
-            try:
-                creation = change.creation and with_vector(_bare(change.creation, vector), vector, computed[text])
-                changes[index] = change._replace(
-                    body=with_vector(change.body, vector, computed[text]), creation=creation
-                )
-            except ValueError as error:
-                changes[index] = change._replace(error=error)
+            changes[index] = _with_vector(changes[index], vector, computed[text])
 
 
-def _writes(vector: DeclaredVector, change: Change) -> bool:
+def _writes_source(change: Change, vector: DeclaredVector) -> bool:
     return not change.body["properties"].keys().isdisjoint(vector.sources)
 
 
-def _bare(body: JsonObject, vector: DeclaredVector) -> JsonObject:
-    """Return a body without one of its vectors."""
-    if vector.found_in(vectors_of(body)) is None:
-        return body
-    return omit(body, "vector", "vectors") | vector_fields(omit(vectors_of(body), *vector.names))
+def _with_vector(change: Change, vector: DeclaredVector, numbers: list[float]) -> Change:
+    try:
+        creation = change.creation and with_vector(change.creation, vector, numbers)
+        return change._replace(body=with_vector(change.body, vector, numbers), creation=creation)
+    except ValueError as error:
+        return change._replace(error=error)

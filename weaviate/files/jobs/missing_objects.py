@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import properties_by_name
@@ -12,6 +12,7 @@ from weaviate._server.error_texts import is_tenant_missing
 from weaviate._server.patience import Patience
 from weaviate.batch.delete_results import count_of
 from weaviate.batch.deletion import Deletion
+from weaviate.connect.transport import extend_message
 from weaviate.data.object_reader import WriteTargets
 from weaviate.exceptions import BatchError, WeaviateBaseError
 from weaviate.gql.where import plain_where
@@ -27,6 +28,8 @@ if TYPE_CHECKING:
 
 _UUIDS_PER_REQUEST = 1000
 
+_EVERY_OBJECT = {"path": ["id"], "operator": "Like", "valueText": "*"}
+
 
 class MissingObjects:
     """Lists the scope before the source is read, so that an object which another program adds meanwhile stays."""
@@ -39,7 +42,7 @@ class MissingObjects:
         self._tenant = rows.request.tenant
         self._level = level
         self._where = _filter_of(rows.request.delete_missing)
-        self._before = set[str]()
+        self._listed = set[str]()
 
     def list_scope(self) -> Flow[None]:
         """Note the objects that may be deleted. A class or tenant that does not exist has none."""
@@ -48,7 +51,7 @@ class MissingObjects:
             return
         _refuse_patterns_of_words(self._where, found.definition or {})
         try:
-            self._before = yield from self._list()
+            self._listed = yield from self._list()
         except WeaviateBaseError as error:
             if not is_tenant_missing(str(error)):
                 raise
@@ -66,38 +69,46 @@ class MissingObjects:
         )
         uuids = set[str]()
         while page := (yield from targets.next_uuids()):
-            uuids.update(page)
+            uuids.update(map(str.lower, page))
         return uuids
 
     def delete(self, failed: Sequence[FailedItem]) -> Flow[None]:
         """Delete the listed objects that have no row, unless the source may be incomplete or for another scope."""
         if failed:
             error = BatchError(failed)
-            error.add_note("delete_missing has deleted nothing, because an object may stand for a failed row.")
+            extend_message(error, "delete_missing has deleted nothing: correct these rows, and repeat the import")
             raise error
         used = self._rows.used_uuids
-        missing = self._before - used
+        missing = self._listed
+        missing.difference_update(used)
         if not missing:
             return
         self._refuse_shared_keys()
-        in_scope = self._before | used
+        has_row_in_scope = bool(used)
         if self._where is not None:  # a row or another program may have moved objects
             in_scope = yield from self._list()
-        missing &= in_scope
-        if missing and in_scope.isdisjoint(used):
+            missing &= in_scope
+            has_row_in_scope = not in_scope.isdisjoint(used)
+        if missing and not has_row_in_scope:
             raise ValueError(
                 f"delete_missing would delete all {count_text(len(missing))} of its scope, because no row is in it. "
-                "Nothing was deleted. If you mean that, call batch.delete_objects(..., exact=True, all=True)"
+                f"Nothing was deleted. If you mean that, call {self._call_that_deletes_all()}"
             )
         yield from self._delete(sorted(missing))
+
+    def _call_that_deletes_all(self) -> str:
+        tenant = "" if self._tenant is None else f", tenant={self._tenant!r}"
+        if self._where is None:
+            return f"batch.delete_objects({self._name!r}, {_EVERY_OBJECT}{tenant})"
+        return f"batch.delete_objects({self._name!r}, scope{tenant}, exact=True), where scope is the same filter"
 
     def _refuse_shared_keys(self) -> None:
         """Raise for a key such as `Chunk.doc`, which leaves one chunk of each document. Hashes may well repeat."""
         replaced = self._rows.counter.final_tally().replaced
         if replaced and not self._rows.request.has_computed_uuids:
             raise ValueError(
-                f"{replaced:,} rows have the key of another row, so delete_missing has deleted nothing: remove the "
-                'duplicates, or name all properties of the key, as in uuid=["doc", "position"]'
+                f"{count_text(replaced, 'row')} had the key of another row, so delete_missing has deleted nothing: "
+                'remove the duplicates, or name all properties of the key, as in uuid=["doc", "position"]'
             )
 
     def _delete(self, uuids: list[str]) -> Flow[None]:
@@ -107,10 +118,13 @@ class MissingObjects:
             answer = yield from deletion.run(dry_run=False, repeat=True, exact=False)
             self.deleted += count_of(answer, "successful")
             if failed := count_of(answer, "failed"):
-                raise WeaviateBaseError(f"delete_missing could not delete {count_text(failed)}: repeat the import")
+                raise WeaviateBaseError(
+                    f"delete_missing could not delete {count_text(failed)}, as happens in a read-only shard. "
+                    "All rows are stored. Repeat the import when the server accepts deletes"
+                )
 
 
-def _filter_of(scope: Any) -> JsonObject | None:
+def _filter_of(scope: object) -> JsonObject | None:
     """Check the argument `delete_missing`, and return its filter, or None for all objects."""
     advice = 'delete_missing must be a filter such as Chunk.doc == "a.md", or "all"'
     if isinstance(scope, bool):  # `chunk.doc == "a.md"`, with an object in place of its class

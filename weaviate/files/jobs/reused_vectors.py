@@ -1,143 +1,185 @@
-"""Gives the rows of an import the stored vectors of their unchanged texts, before the others are embedded."""
+"""Compares the rows of a repeated import with their stored objects, so that only changes are embedded and written."""
 
 from __future__ import annotations
 
 from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import compress
 from typing import TYPE_CHECKING, Any
 
 import orjson
 
+from weaviate._core.arguments import get_vector
 from weaviate._core.definitions import UNNAMED, omit, replication_factor, section
-from weaviate._core.objects import ObjectContent, differences, vector_argument, vector_fields
+from weaviate._core.objects import ObjectContent, differences, vector_argument, vector_fields, vectors_of
+from weaviate._server.patience import may_pass
 from weaviate.connect.encoding import encode_json
 from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes
-from weaviate.data.objects import typed_object
-from weaviate.exceptions import WeaviateBaseError
-from weaviate.files.jobs.stored_texts import is_carried, reusable_vectors
-from weaviate.files.jobs.uuid_look_up import is_unanswerable
+from weaviate.files.jobs.model_check import StoredText, as_numbers, check_model
 from weaviate.files.sources.base_source import ROW_ERRORS
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterator, Mapping, Sequence
 
     from weaviate._server.declared_vectors import DeclaredVector
     from weaviate.connect.flow import Flow
-    from weaviate.files.import_report import CompactCounter
     from weaviate.files.jobs.import_planner import ImportPlanner
-    from weaviate.files.plan.row_reader import Destination, ReadPart
+    from weaviate.files.plan.row_reader import ReadPart
     from weaviate.types import JsonObject
 
 
 def row_vectors(own: Any) -> JsonObject:
     """Return the vectors of an entry by name."""
-    return dict(own) if is_mapping(own) else {} if own is None else {UNNAMED: own}
+    if own is None:
+        return {}
+    return dict(own) if is_mapping(own) else {UNNAMED: own}
 
 
-def may_reuse(planner: ImportPlanner, read: ReadPart) -> bool:
-    """Return True if rows may replace objects that have a declared vector."""
-    destination = read.destination
-    replaces = destination.may_have_objects and destination.reader.uuids.has_key and planner.request.if_exists != "skip"
-    return replaces and bool(planner.request.given_vectors.declared)
+@dataclass(slots=True)
+class _Row:
+    """A valid row, and the object that it replaces.
 
-
-def drop_read_vectors(planner: ImportPlanner, read: ReadPart) -> None:
-    """Take the declared vectors that typed objects were read with out of their rows. They may be of a former text."""
-    names = [name for vector in planner.request.given_vectors.declared.values() for name in vector.names]
-    if names and planner.request.vector is None:
-        for position, item in enumerate(read.part.items):
-            values, uuid, own = read.entries[position]
-            if own is not None and typed_object(item):
-                read.entries[position] = values, uuid, vector_argument(omit(row_vectors(own), *names))
-
-
-def reuse_vectors(planner: ImportPlanner, parts: Sequence[ReadPart], seen: CompactCounter) -> Flow[None]:
-    """Change the entries in place. Without the permission to read, they stay as they are.
-
-    `seen` counts the uuids of all rows so far.
+    * `texts`: the text of each declared vector that the row lacks, unless that text is blank.
+    * `found`: the vectors that need no further call of the model. They may be packed as bytes.
+    * `kept`: the names of those among them that the row's own object has already.
     """
-    vectors = list(planner.request.given_vectors.declared.values())
-    by_destination: dict[Destination, list[tuple[ReadPart, int]]] = {}
-    repeated = set[str]()
-    for read in parts:
-        uuids = [uuid for _, uuid, _ in read.entries]
-        repeated.update(compress(uuids, seen.add(uuids)))
-        for position, (values, _, own) in enumerate(read.entries):
-            is_given = planner.request.vector is not None and all(
-                each.found_in(row_vectors(own)) is not None for each in vectors
-            )
-            if may_reuse(planner, read) and not (is_given or isinstance(values, Exception)):
-                by_destination.setdefault(read.destination, []).append((read, position))
-    for destination, rows in by_destination.items():
-        try:
-            stored = yield from planner.stored_texts.read(destination, {read.entries[at][1] for read, at in rows})
-        except WeaviateBaseError as error:
-            if not is_unanswerable(error):
-                raise
-            continue
-        for vector in vectors:
-            yield from _reuse(vector, rows, stored, has_columns=planner.request.vector is None)
-        if _may_leave_out(planner, destination) and not (yield from _has_gap(planner, destination, stored)):
-            _mark_unchanged([(read, at) for read, at in rows if read.entries[at][1] not in repeated], stored, vectors)
+
+    read: ReadPart
+    position: int
+    stored: JsonObject | None
+    texts: dict[str, str]
+    found: JsonObject = field(default_factory=dict[str, Any])
+    kept: set[str] = field(default_factory=set[str])
+
+    def take_vectors(self) -> None:
+        """Add the found vectors to the row's entry."""
+        if self.found:
+            values, uuid, own = self.read.entries[self.position]
+            vectors = row_vectors(own) | {name: as_numbers(vector) for name, vector in self.found.items()}
+            self.read.entries[self.position] = values, uuid, vector_argument(vectors)
 
 
-def _may_leave_out(planner: ImportPlanner, destination: Destination) -> bool:
-    """Return False if an equal row needs its write: to renew a time to live, or for a replica that was not read."""
-    definition = destination.plan.definition
-    given = planner.request.given_vectors
-    is_plain = bool(definition) and not section(definition or {}, "objectTtlConfig").get("enabled")
-    return is_plain and replication_factor(definition or {}) == 1 and given.embeds.keys() == given.declared.keys()
+class VectorReuse:
+    """Gives rows the stored vectors of their texts, and finds the rows that need no write."""
 
+    def __init__(self, planner: ImportPlanner) -> None:
+        self._planner = planner
+        self._vectors = list(planner.request.given_vectors.declared.values())
+        self._can_check_index = True
 
-def _has_gap(planner: ImportPlanner, destination: Destination, stored: dict[str, JsonObject]) -> Flow[bool]:
-    """Return True if a killed run has left one of the objects out of an index. Only the row's write closes that gap."""
-    if not stored or not checks_indexes(planner.connection):
-        return False
-    gaps = IndexGaps(planner.connection, destination.class_name, destination.tenant, "import")
-    try:
-        return (yield from gaps.has_any(list(stored), {}))
-    except CHECK_ERRORS:  # queued vectors look the same as missing ones
-        return False
+    def compare(self, parts: Sequence[ReadPart], *, may_leave_out: bool) -> Flow[list[ReadPart]]:
+        """Return the rows of one lookup in their order. Those that equal their objects are in parts of their own."""
+        rows = [row for read in parts for row in self._rows_of(read)]
+        for vector in self._vectors:
+            yield from _find_vectors(vector, rows)
+        unchanged = [row for row in rows if self._is_unchanged(row)] if may_leave_out and self._needs_no_write else []
+        if unchanged and not (yield from self._is_indexed(rows)):
+            unchanged = []  # only the row's write closes a gap, and its neighbors may lack their links
+        numbers = {row.read.numbers[row.position] for row in unchanged}
+        for row in rows:
+            if row.read.numbers[row.position] not in numbers:
+                row.take_vectors()
+        return [part for read in parts for part in _split(read, [number in numbers for number in read.numbers])]
 
+    def _rows_of(self, read: ReadPart) -> Iterator[_Row]:
+        if read.stored is None:
+            return
+        for position, (values, uuid, own) in enumerate(read.entries):
+            if not isinstance(values, Exception):
+                given = row_vectors(own)
+                try:
+                    texts = {each.name: each.text(values) for each in self._vectors if each.found_in(given) is None}
+                except TypeError:  # the queue for `Embed` fails this row
+                    continue
+                yield _Row(read, position, read.stored.get(uuid), {name: it for name, it in texts.items() if it})
 
-def _mark_unchanged(
-    rows: Sequence[tuple[ReadPart, int]], stored: dict[str, JsonObject], vectors: Sequence[DeclaredVector]
-) -> None:
-    """Note the rows that have all their vectors and equal their objects. Writing them would take most of a sync."""
-    unchanged = set[int]()
-    for read, position in rows:
-        read.unchanged = unchanged
-        values, uuid, own = read.entries[position]
+    @property
+    def _needs_no_write(self) -> bool:
+        """False if an equal row must renew a time to live, reach a replica that was not read, or call an `Embed`."""
+        definition = self._planner.main.plan.definition or {}
+        given = self._planner.request.given_vectors
+        expires = section(definition, "objectTtlConfig").get("enabled")
+        return not expires and replication_factor(definition) == 1 and given.embeds.keys() == given.declared.keys()
+
+    def _is_unchanged(self, row: _Row) -> bool:
+        """Return True if writing a row would leave its object as it is. An earlier row with its key may change that."""
+        read, stored = row.read, row.stored
+        if stored is None or len(row.kept) < len(row.texts) or (read.repeats and read.repeats[row.position]):
+            return False
+        values, _, own = read.entries[row.position]
+        kept_names = [name for each in self._vectors if each.name in row.kept for name in each.names]
+        other_vectors = omit(vectors_of(stored), *kept_names)
+        if own is None and not other_vectors and _are_identical(values, stored["properties"]):  # the usual case
+            return True
         with suppress(*ROW_ERRORS):  # the row fails when it is sent
-            given = {name: _as_given(each) for name, each in row_vectors(own).items() if each is not None}
-            if uuid in stored and all(each.found_in(given) or not each.text(values) for each in vectors):
-                row = {"properties": orjson.loads(encode_json(values, "properties")), **vector_fields(given)}
-                definition = read.destination.plan.definition or {}
-                if not differences(ObjectContent.of(row), ObjectContent.of(stored[uuid]), definition):
-                    unchanged.add(read.numbers[position])
+            vectors = {name: get_vector(each) for name, each in row_vectors(own).items() if each is not None}
+            wanted = {"properties": orjson.loads(encode_json(values, "properties")), **vector_fields(vectors)}
+            old = ObjectContent(stored["properties"], {name: as_numbers(it) for name, it in other_vectors.items()})
+            return not differences(ObjectContent.of(wanted), old, read.destination.plan.definition or {})
+        return False
+
+    def _is_indexed(self, rows: Sequence[_Row]) -> Flow[bool]:
+        """Return True if no killed run has left one of the objects out of an index. A failed check proves nothing."""
+        planner = self._planner
+        objects = {row.stored["id"].lower(): row.stored for row in rows if row.stored and vectors_of(row.stored)}
+        if not (objects and checks_indexes(planner.connection)):
+            return True
+        if not self._can_check_index:
+            return False
+        main = planner.main
+        gaps = IndexGaps(planner.connection, main.class_name, main.tenant, "import", definition=main.plan.definition)
+        any_vectors = {name: as_numbers(each) for name, each in vectors_of(next(iter(objects.values()))).items()}
+        try:
+            return not (yield from gaps.has_any(list(objects), any_vectors))
+        except CHECK_ERRORS as error:
+            self._can_check_index = may_pass(error)
+            return False
 
 
-def _reuse(
-    vector: DeclaredVector, rows: Sequence[tuple[ReadPart, int]], stored: dict[str, JsonObject], *, has_columns: bool
-) -> Flow[None]:
-    lacking: list[tuple[ReadPart, int, str]] = []
-    for read, position in rows:
-        values, uuid, own = read.entries[position]
-        with suppress(*ROW_ERRORS):  # the row fails later
-            text = vector.text(values)
-            given = vector.found_in(row_vectors(own))
-            if given is not None and has_columns and is_carried(vector, _as_given(given), text, stored.get(uuid)):
-                read.entries[position] = values, uuid, vector_argument(omit(row_vectors(own), *vector.names))
-                given = None
-            if text and given is None:
-                lacking.append((read, position, text))
-    found = yield from reusable_vectors(vector, stored.values(), {text for _, _, text in lacking})
-    for read, position, text in lacking:
-        if found.get(text):
-            values, uuid, own = read.entries[position]
-            read.entries[position] = values, uuid, vector_argument(row_vectors(own) | {vector.name: found[text]})
+def _find_vectors(vector: DeclaredVector, rows: Sequence[_Row]) -> Flow[None]:
+    """Find a vector for each row that lacks it. Any object with its text will do: a new paragraph shifts later keys."""
+    name = vector.name
+    lacking = [row for row in rows if name in row.texts]
+    wanted = {row.texts[name] for row in lacking}
+    own = {id(row): each for row in rows if (each := _stored_text(vector, row.stored)) and each.text in wanted}
+    if not own:
+        return
+    is_same_model, computed = yield from check_model(vector, list(own.values()))
+    by_text: Mapping[str, Any] = {each.text: each.vector for each in own.values()} if is_same_model else computed
+    for row in lacking:
+        text = row.texts[name]
+        if is_same_model and (stored := own.get(id(row))) and stored.text == text:
+            row.found[name] = stored.vector
+            row.kept.add(name)
+        elif by_text.get(text):
+            row.found[name] = by_text[text]
 
 
-def _as_given(vector: Any) -> Any:
-    return vector.tolist() if hasattr(vector, "tolist") else vector
+def _stored_text(vector: DeclaredVector, item: JsonObject | None) -> StoredText | None:
+    """Return the text and the vector of a stored object, if it has both."""
+    if item is None:
+        return None
+    text, numbers = vector.text(item["properties"]), vector.found_in(vectors_of(item))
+    return StoredText(text, numbers, int(item.get("lastUpdateTimeUnix", 0))) if text and numbers else None
+
+
+def _are_identical(values: JsonObject, stored: JsonObject) -> bool:
+    """Return True if properties are equal without a conversion. For Python, True equals 1."""
+    return values == stored and all(type(value) is type(stored[name]) for name, value in values.items())
+
+
+def _split(read: ReadPart, is_unchanged: Sequence[bool]) -> Iterator[ReadPart]:
+    """Yield the unchanged rows of a chunk, and then the others."""
+    if all(is_unchanged):
+        yield replace(read, stored=None, is_unchanged=True)
+    elif any(is_unchanged):
+        yield replace(read.select(partial(_pick, is_unchanged)), stored=None, is_unchanged=True)
+        yield replace(read.select(partial(_pick, [not each for each in is_unchanged])), stored=None)
+    else:
+        yield replace(read, stored=None)
+
+
+def _pick(flags: Sequence[bool], column: Sequence[Any]) -> list[Any]:
+    return list(compress(column, flags))

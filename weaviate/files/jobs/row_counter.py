@@ -53,7 +53,7 @@ class RowCounter:
         if not destination.renumbers:
             keys = self._keys_of(read)
             self._replaced.add(keys)
-            if destination.reader.references or destination is not self._planner.main:
+            if destination.reader.references or destination is not self._planner.main or self._planner.request.declared:
                 read.repeats = self._counter.add(keys)
 
     def _keys_of(self, read: ReadPart) -> list[str]:

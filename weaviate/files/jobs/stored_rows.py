@@ -8,6 +8,7 @@ from __future__ import annotations
 import time
 from collections import deque
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -38,6 +39,8 @@ if TYPE_CHECKING:
     from weaviate.files.jobs.stored_values import Found
 
 _WAITING_SECONDS = 1.0
+_REUSE_SECONDS = 10.0
+"""The same with `embed`, where each lookup pays for a check of the model."""
 _HELD_BYTES = 4 * PART_BYTES
 
 
@@ -99,10 +102,18 @@ class StoredRows:
         # The rows of a backup have other destinations. They are meant to replace what was stored since.
         if read.destination is self._planner.main and self._applies:
             self._doubtful += self._doubts_about(read)
-        if self._doubtful:
+        if self._doubtful or self._held or self._may_reuse(read):
             self._hold(read)
         else:
             self._release(read)
+
+    def _may_reuse(self, read: ReadPart) -> bool:
+        """Return True if the objects of these rows may have vectors that the client's `embed` would compute again."""
+        main, request = self._planner.main, self._planner.request
+        if not request.given_vectors.declared or request.if_exists == "skip" or self._is_rehearsal:
+            return False
+        has_objects = main.may_have_objects and not (self._is_empty or main.was_empty)
+        return read.destination is main and has_objects and main.reader.uuids.has_key and bool(main.plan.definition)
 
     def _doubts_about(self, read: ReadPart) -> Iterator[ImportedRow]:
         planner = self._planner
@@ -115,7 +126,7 @@ class StoredRows:
         if read.entries and (source.is_stream or self._planner.request.has_functions):
             self._detach_last_row(read)
         if not self._held:
-            self._deadline = time.monotonic() + _WAITING_SECONDS
+            self._deadline = time.monotonic() + (_REUSE_SECONDS if self._may_reuse(read) else _WAITING_SECONDS)
         self._held.append(read)
         self._rows += len(read.entries)
         if source.is_file or source.count is None or source.count > SURVEYED_ROWS:  # a short list is in memory anyway
@@ -130,7 +141,7 @@ class StoredRows:
         values, uuid, vector = read.entries[-1]
         copy = detached(values)
         read.entries[-1] = copy, uuid, detached(vector)
-        if self._doubtful[-1].values is values:
+        if self._doubtful and self._doubtful[-1].values is values:
             self._doubtful[-1].values = copy
 
     def _release(self, read: ReadPart) -> None:
@@ -146,8 +157,9 @@ class StoredRows:
         if not (self._held and (is_last or self.is_due)):
             return
         target = self._planner.target_of(self._planner.main)
+        reuses = self._may_reuse(self._held[0])
         try:
-            found = yield from self._read(is_last=is_last)
+            found = yield from self._read(is_last=is_last, is_whole=reuses)
             for row in self._doubtful:
                 if row.uuid in found.unclear or (yield from _seems_harmful(target, row, found)):
                     yield from self._check_alone(target, row)
@@ -155,7 +167,9 @@ class StoredRows:
             self._refusal = refusal
             raise
         for read in self._take():
-            self._release(read)
+            self._release(
+                replace(read, stored=found.objects) if reuses and read.destination is self._planner.main else read
+            )
 
     def _check_alone(self, target: Target, row: ImportedRow) -> Flow[None]:
         """Ask the rules with the exact object, as the consistency level of the writes has it."""
@@ -190,8 +204,8 @@ class StoredRows:
         while self._held:
             yield self._held.popleft()
 
-    def _read(self, *, is_last: bool) -> Flow[Found]:
-        """Return the objects of the doubtful rows, with the values that are in doubt."""
+    def _read(self, *, is_last: bool, is_whole: bool) -> Flow[Found]:
+        """Return the objects of the doubtful rows, with the values that are in doubt, or those of all rows whole."""
         from weaviate.files.jobs.stored_values import Found, StoredValues  # other imports need no graphql-core
 
         planner = self._planner
@@ -204,6 +218,8 @@ class StoredRows:
         try:
             if not is_last and (yield from self._finds_no_objects()):
                 return Found({}, set())
+            if is_whole:
+                return (yield from self._read_whole())
             return (yield from values.read([row.uuid or "" for row in rows]))
         except WeaviateBaseError as error:
             # The first objects may create the tenant. Otherwise they fail, with the right cause.
@@ -211,9 +227,19 @@ class StoredRows:
                 return Found({}, set())
             if not is_unanswerable(error):
                 raise
-            if planner.request.if_exists == "replace":
+            if planner.request.if_exists == "replace" or not rows:
                 return Found({}, set())
             raise unreadable(main.class_name, str(error)) from error
+
+    def _read_whole(self) -> Flow[Found]:
+        from weaviate.files.jobs.stored_values import Found
+        from weaviate.files.jobs.whole_objects import WholeObjects
+
+        planner = self._planner
+        uuids = {uuid for read in self._held for values, uuid, _ in read.entries if values.__class__ is dict}
+        if not uuids:
+            return Found({}, set())
+        return (yield from WholeObjects(planner.connection, planner.look_up, planner.main).read(sorted(uuids)))
 
     def _properties_in_doubt(self) -> set[str]:
         names = set[str]().union(*(row.lacking_properties for row in self._doubtful))

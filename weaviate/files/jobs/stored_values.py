@@ -45,6 +45,8 @@ class StoredValues:
         destination: Destination,
         properties: Collection[str],
         vectors: Collection[str],
+        *,
+        with_times: bool = False,
     ) -> None:
         self._connection = connection
         self._look_up = look_up
@@ -53,6 +55,7 @@ class StoredValues:
         known = properties_by_name(self._definition)
         self._properties = {name: known[name] for name in sorted(properties)}
         self._vectors = sorted(vectors)
+        self._with_times = with_times
 
     def read(self, uuids: Sequence[str]) -> Flow[Found]:
         """Return the objects with these uuids. What a stale replica or a lost shard may hide is unclear."""
@@ -70,6 +73,8 @@ class StoredValues:
         destination = self._destination
         query = _ExactQuery(destination.class_name, self._properties)
         query.with_additional(["id", *(f"vectors{{{name}}}" if name else "vector" for name in self._vectors)])
+        if self._with_times:
+            query.with_additional("lastUpdateTimeUnix")
         query.with_where(by_uuids(uuids)).with_limit(len(uuids))
         if destination.tenant is not None:
             query.with_tenant(destination.tenant)
