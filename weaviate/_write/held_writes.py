@@ -1,0 +1,107 @@
+"""The stage that holds writes of a block back, so that their rules read the stored objects together.
+
+A write passes the rules in its own call, and a refusal is raised there. A rule that asks for the stored object would
+cost a request for each write, so it raises `Postponed` instead. The write then gets a `HeldWrite`, and waits in the
+batch's ordinary queue. That queue keeps the order of writes, and every kind of flush sends it. Just before a request
+is sent, `finish` reads the stored objects of its held writes, and runs all rules on them again.
+
+Other work that is cheaper for many writes at once fits the same stage, such as the call of an embedding model. Its rule
+raises `Postponed` for a `TargetInCall`, and `finish` gets a step that does the work for a whole group. That step
+assigns `write.vector`, or sets the `refusal` of a write that must not be sent.
+"""
+
+from __future__ import annotations
+
+from copy import copy
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.arguments import get_vector
+from weaviate._write import marks, rules
+from weaviate._write.write import Refusal, Target
+from weaviate.types import is_mapping
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Sequence
+
+    from weaviate._write.write import Write
+    from weaviate.classes.record import Model
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+GROUP_SIZE = 100
+"""The maximum number of writes whose stored objects are read together."""
+
+
+class Postponed(Exception):
+    """A rule needs something that is cheaper for many writes at once."""
+
+
+class TargetInCall(Target):
+    """The target of a write while the call that adds it to a block is running. It reads the class, but no object."""
+
+    __slots__ = ()
+
+    def stored(self, write: Write) -> Flow[JsonObject | None]:
+        """Return None if there can be no stored object. Otherwise raise `Postponed`."""
+        if write.uuid is None or not (yield from self.look_up()).may_exist:
+            return None
+        raise Postponed
+
+
+@dataclass(slots=True, eq=False)
+class HeldWrite:
+    """A write that has yet to pass the rules. It is a copy, so the program's later changes have no effect on it.
+
+    `finish` corrects `write`, or sets `refusal` to the reason why it must not be sent.
+    """
+
+    class_name: str
+    model: type[Model] | None
+    tenant: str | None
+    write: Write
+    refusal: str | None = None
+
+
+def check_or_hold(target: TargetInCall, write: Write) -> Flow[HeldWrite | None]:
+    """Run the rules on a write, which they may correct. Return None if it has passed them all. Raises `Refusal`."""
+    try:
+        yield from rules.check(target, write)
+    except Postponed:
+        values = marks.plain(write.values)
+        kept = replace(write, values=values, vector=_copied(write.vector), given=copy(write.given))
+        return HeldWrite(target.class_name, target.model, target.tenant, kept)
+    return None
+
+
+def _copied(vector: Any) -> Any:
+    """Return the argument `vector` as new lists. An array of shape (1, n) loses its row."""
+    if is_mapping(vector):
+        return {name: _copied(each) for name, each in vector.items()}
+    return None if vector is None else get_vector(vector)
+
+
+def in_groups(held: Iterable[HeldWrite]) -> Iterator[list[HeldWrite]]:
+    """Split writes into groups for `finish`. Each has one target, and uuids that are near each other in a list."""
+    by_target: dict[object, list[HeldWrite]] = {}
+    for each in sorted(held, key=lambda each: each.write.uuid or ""):
+        by_target.setdefault((each.class_name, each.model, each.tenant), []).append(each)
+    for same in by_target.values():
+        for start in range(0, len(same), GROUP_SIZE):
+            yield same[start : start + GROUP_SIZE]
+
+
+def finish(connection: BaseConnection, group: Sequence[HeldWrite]) -> Flow[None]:
+    """Run the rules on a group of held writes. If a request raises, the group can be finished again later."""
+    first = group[0]
+    target = Target(connection, "add", first.class_name, first.model, first.tenant)
+    writes = [replace(each.write) for each in group]  # another attempt must not use what this one has read
+    yield from target.read_ahead(writes)
+    for each, write in zip(group, writes, strict=True):
+        try:
+            yield from rules.check(target, write)
+        except Refusal as error:
+            each.refusal = str(error)
+    for each, write in zip(group, writes, strict=True):
+        each.write = write
