@@ -129,14 +129,14 @@ def test_detection_gives_a_part_no_type_that_fails_its_rows(books, form, options
 
 def test_a_blank_part_fails_its_row(books):
     rows = [{"doc": "z", "position": 0}, {"doc": "z", "position": None}, {"doc": " ", "position": 1}, {"doc": "z"}]
-    result = books.load(rows, uuid=KEY, raise_on_error=False)
+    result = books.load(rows, uuid=KEY)
     assert [item.index for item in result.failed] == [1, 2, 3]
     assert "position is a part of the key, but it is blank" in result.failed[0].reason
 
 
 def test_a_failed_row_has_its_uuid(books):
     books.create(doc="text", position="int", pages="int")
-    result = books.load([{"doc": "a", "position": 0, "pages": "many"}], uuid=KEY, raise_on_error=False)
+    result = books.load([{"doc": "a", "position": 0, "pages": "many"}], uuid=KEY)
     assert result.failed[0].uuid == key_uuid("Book", "a", 0)
 
 
@@ -147,9 +147,10 @@ def test_a_part_that_a_table_does_not_store_is_refused_before_the_class_is_creat
     assert not books.client.schema.exists("Book")
 
 
-def test_a_list_of_one_is_a_single_key(books):
-    books.load(ROWS[:1], uuid=["doc"])
-    assert list(books.objects()) == [generate_uuid5("Café.md", "Book")]
+@pytest.mark.parametrize(("key", "uuid"), [("a.md", generate_uuid5("a.md", "Book")), (str(OWNER), str(OWNER))])
+def test_a_list_of_one_is_a_single_key(books, key, uuid):
+    books.load([{"doc": key, "text": "tides"}], uuid=["doc"])
+    assert list(books.objects()) == [key_uuid("Book", key)] == [uuid]
 
 
 @pytest.mark.parametrize(("key", "error"), [([], ValueError), ({"doc", "position"}, TypeError), ([OWNER], TypeError)])
@@ -159,7 +160,7 @@ def test_other_collections_are_no_keys(books, key, error):
 
 
 def test_a_function_that_joins_the_parts_is_sent_to_a_list(books):
-    result = books.load(ROWS, uuid=lambda row: f"{row['doc']}/{row['position']}", raise_on_error=False)
+    result = books.load(ROWS, uuid=lambda row: f"{row['doc']}/{row['position']}")
     assert 'uuid=["doc", "position"]' in result.failed[0].reason
     assert books.load(ROWS, uuid=["doc", "position"]).stored == 2
 
