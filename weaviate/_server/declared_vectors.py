@@ -22,7 +22,7 @@ from weaviate._core.objects import vector_fields, vectors_of
 from weaviate._server.catalog import FIRST_WITH_ALIASES, Catalog, look_up_class, resolve
 from weaviate._server.embed import Embed, call_model, joined_text, text_names
 from weaviate._server.objects import get_object
-from weaviate.types import TypedClass, is_mapping
+from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -33,6 +33,8 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 NO_VECTOR = "the embedding function gave no vector for its text"
+
+_NOT_DECLARED = "not declared in embed"
 
 _FIRST_TO_REMOVE_VECTORS = (1, 30)
 """The oldest version on which a patch with `vector: []` was seen to work. 1.27 fails with the status 500."""
@@ -104,9 +106,9 @@ class DeclaredClass:
                 hint = did_you_mean(source, [*self.properties, *given]) or "."
                 raise ValueError(f"embed names {source!r}, but {self.name} has no such property{hint}")
 
-    def values_of(self, body: JsonObject) -> JsonObject:
-        """Return the properties of a write under the server's names."""
-        values = {property_name_of(name): value for name, value in body["properties"].items()}
+    def values_of(self, properties: JsonObject) -> JsonObject:
+        """Return the properties of a write under the server's names. Raises as `check_sources` does."""
+        values = {property_name_of(name): value for name, value in properties.items()}
         self.check_sources(values)
         return values
 
@@ -117,7 +119,7 @@ class DeclaredClass:
 
     def embed_whole(self, body: JsonObject) -> Flow[JsonObject]:
         """Return the body of `create` or `replace` with the vectors that it lacks."""
-        values = self.values_of(body)
+        values = self.values_of(body["properties"])
         for vector in self.lacking(body):
             if text := vector.text(values):
                 body = with_vector(body, vector, (yield from vector.compute([text]))[text])
@@ -125,7 +127,7 @@ class DeclaredClass:
 
     def embed_patch(self, body: JsonObject, level: str | None) -> Flow[JsonObject]:
         """Return a patch with the vectors whose sources it writes. The object is read only for the other sources."""
-        values = self.values_of(body)
+        values = self.values_of(body["properties"])
         outdated = [vector for vector in self.lacking(body) if not values.keys().isdisjoint(vector.sources)]
         if any(source not in values for vector in outdated for source in vector.sources):
             stored = yield from get_object(
@@ -176,11 +178,16 @@ class Declarations:
                 vector: _declaration(embed, key, is_async=is_async) for vector, embed in by_vector.items()
             }
 
-    def find(self, connection: BaseConnection, name: str, *subjects: object) -> Flow[DeclaredClass | None]:
-        """Return the declaration for a class or an alias, or None. `subjects` are the call's typed class or object."""
+    def may_declare(self, connection: BaseConnection, name: str, model: object) -> bool:
+        """Return False if `find` is known to return None. No request is sent."""
+        if name in self._by_class or _original_name(model) in self._by_class:
+            return True
+        return _may_be_alias(Catalog.of(connection), name)
+
+    def find(self, connection: BaseConnection, name: str, model: object) -> Flow[DeclaredClass | None]:
+        """Return the declaration for a class or an alias, or None. `model` is the call's typed class, if it has one."""
         catalog = Catalog.of(connection)
-        names = [name, *filter(None, map(_original_name, subjects))]
-        declared_name = next((each for each in names if each in self._by_class), None)
+        declared_name = next((each for each in (name, _original_name(model)) if each in self._by_class), None)
         declared_name = declared_name or (yield from self._other_name(catalog, name))
         if declared_name is None:
             return None
@@ -200,8 +207,7 @@ class Declarations:
 
         Only None is cached. An alias that has just moved to a class with another model must not get the former model.
         """
-        key = "not embedded", name
-        if catalog.apis.release < FIRST_WITH_ALIASES or catalog.recall(key).is_current:
+        if not _may_be_alias(catalog, name):
             return None
         stored = yield from resolve(name)
         if stored in self._by_class:
@@ -209,15 +215,16 @@ class Declarations:
         for declared_name in self._by_class:
             if (yield from resolve(declared_name)) == stored:
                 return declared_name
-        catalog.keep(key, value=True)
+        catalog.keep((_NOT_DECLARED, name), value=True)
         return None
 
     def _fit(self, name: str, declared_name: str, found: ClassLookUp, release: tuple[int, ...]) -> DeclaredClass:
         """Check a declaration against its class. Raises `ValueError` if it can't give the right vectors."""
         definition = found.definition or {}
         vectors: list[DeclaredVector] = []
-        for given_name, (embed, sources) in self._by_class[declared_name].items():
-            stored_name = _stored_name(given_name, definition)
+        declarations = self._by_class[declared_name]
+        for given_name, (embed, sources) in declarations.items():
+            stored_name = _stored_name(given_name, definition, is_alone=len(declarations) == 1)
             _check_fit(name, definition, stored_name, sources)
             vectors.append(
                 DeclaredVector(
@@ -231,6 +238,11 @@ class Declarations:
             )
         is_hidden = found.may_exist and found.definition is None
         return DeclaredClass(name, vectors, found.definition, None if is_hidden else properties_by_name(definition))
+
+
+def _may_be_alias(catalog: Catalog, name: str) -> bool:
+    """Return True if a name that is not declared may lead to the class of one that is."""
+    return catalog.apis.release >= FIRST_WITH_ALIASES and not catalog.recall((_NOT_DECLARED, name)).is_current
 
 
 def _check_fit(class_name: str, definition: JsonObject, name: str, sources: Iterable[str]) -> None:
@@ -251,12 +263,15 @@ def _all_names(names: set[str], of_class: Collection[str]) -> frozenset[str]:
     return frozenset(names)
 
 
-def _stored_name(name: str, definition: JsonObject) -> str:
+def _stored_name(name: str, definition: JsonObject, *, is_alone: bool) -> str:
+    """Return the class's name for a declared vector. `is_alone` is True if no other vector of it is declared."""
     known = vectors_by_name(definition)
     if name in known or not known:
         return name
-    if name == UNNAMED and len(known) == 1:
+    if name == UNNAMED and is_alone and len(known) == 1:
         return next(iter(known))
+    if name == UNNAMED and DEFAULT_VECTOR in known:
+        return DEFAULT_VECTOR
     raise ValueError(
         f"{definition['class']} has no {vector_title(name)}: in embed, pass a dict with an Embed for each name. "
         f"{describe_vectors(definition)}".rstrip()
@@ -280,17 +295,6 @@ def _server_name(source: str, owner: object) -> str:
     return str(path()[0]) if path else property_name_of(source)
 
 
-def _original_name(subject: object) -> str | None:
-    """Return the name of the class from which `with_class_name` made a typed class, or the class of an object."""
-    model = type(subject) if isinstance(subject, TypedClass) else subject
+def _original_name(model: object) -> str | None:
+    """Return the name of the class from which `with_class_name` made a typed class."""
     return getattr(getattr(model, "__original__", None), "__collection__", None)
-
-
-def embed_write(
-    connection: BaseConnection, body: JsonObject, *subjects: object, is_patch: bool = False, level: str | None = None
-) -> Flow[JsonObject]:
-    """Return a single write with its declared vectors."""
-    declared = connection.embeds and (yield from connection.embeds.find(connection, body["class"], *subjects))
-    if not declared:
-        return body
-    return (yield from declared.embed_patch(body, level) if is_patch else declared.embed_whole(body))

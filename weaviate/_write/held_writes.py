@@ -5,9 +5,8 @@ cost a request for each write, so it raises `Postponed` instead. The write then 
 batch's ordinary queue. That queue keeps the order of writes, and every kind of flush sends it. Just before a request
 is sent, `finish` reads the stored objects of its held writes, and runs all rules on them again.
 
-Other work that is cheaper for many writes at once fits the same stage, such as the call of an embedding model. Its rule
-raises `Postponed` for a `TargetInCall`, and `finish` gets a step that does the work for a whole group. That step
-assigns `write.vector`, or sets the `refusal` of a write that must not be sent.
+A write that may need a vector of the client's `embed` is held too, because a model is cheaper in batches. It goes to
+`held_embeddings` when it has passed the rules.
 """
 
 from __future__ import annotations
@@ -18,13 +17,12 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import get_vector
 from weaviate._write import marks, rules
-from weaviate._write.write import Refusal, Target
+from weaviate._write.write import Refusal, Target, Write
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
 
-    from weaviate._write.write import Write
     from weaviate.classes.record import Model
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
@@ -62,6 +60,7 @@ class HeldWrite:
     tenant: str | None
     write: Write
     refusal: str | None = None
+    has_passed_rules: bool = False
 
 
 def check_or_hold(target: TargetInCall, write: Write) -> Flow[HeldWrite | None]:
@@ -73,6 +72,14 @@ def check_or_hold(target: TargetInCall, write: Write) -> Flow[HeldWrite | None]:
         kept = replace(write, values=values, vector=_copied(write.vector), given=copy(write.given))
         return HeldWrite(target.class_name, target.model, target.tenant, kept)
     return None
+
+
+def hold_for_embed(target: Target, values: JsonObject, vector: Any) -> HeldWrite | None:
+    """Hold a write that has passed the rules, unless its class is known to have no declared vector."""
+    if not target.connection.embeds.may_declare(target.connection, target.class_name, target.model):
+        return None
+    write = Write(None, marks.plain(values), _copied(vector), None, 0)
+    return HeldWrite(target.class_name, target.model, target.tenant, write, has_passed_rules=True)
 
 
 def _copied(vector: Any) -> Any:
@@ -105,3 +112,4 @@ def finish(connection: BaseConnection, group: Sequence[HeldWrite]) -> Flow[None]
             each.refusal = str(error)
     for each, write in zip(group, writes, strict=True):
         each.write = write
+        each.has_passed_rules = True

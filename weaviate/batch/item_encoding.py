@@ -61,9 +61,6 @@ class Form:
     has_mixed_vectors: bool = False
     """True if the object has an unnamed vector beside named ones."""
 
-    embed_as: object = None
-    """The class or its name, if the object may still need the vectors of the client's `embed`."""
-
 
 # Nearly all items share one of these, because a new form for each would slow down a batch.
 AS_JSON = Form()
