@@ -77,7 +77,7 @@ class DeclaredVector(NamedTuple):
         if stored is None or self.found_in(vectors_of(stored)) is None:
             return patch
         raise ValueError(
-            f"the update leaves no text for the {vector_title(self.name)} of {name}, and the server can't remove that "
+            f"the update leaves no text for {vector_title(self.name)} of {name}, and the server can't remove that "
             "vector in an update. Write the whole object with data_object.replace, and pass any vectors that embed= "
             "does not compute as vector="
         )
@@ -248,7 +248,7 @@ def _may_be_alias(catalog: Catalog, name: str) -> bool:
 def _check_fit(class_name: str, definition: JsonObject, name: str, sources: Iterable[str]) -> None:
     module = module_of(vectors_by_name(definition).get(name, {}))
     if module != "none":
-        raise ValueError(f"{module} computes the {vector_title(name)} of {class_name}: leave it out of embed")
+        raise ValueError(f"{module} computes {vector_title(name)} of {class_name}: leave it out of embed")
     properties = properties_by_name(definition)
     for source in sources:
         if source in properties and (data_type := data_type_of(properties[source])) not in {"string", "text"}:
@@ -273,7 +273,7 @@ def _stored_name(name: str, definition: JsonObject, *, is_alone: bool) -> str:
     if name == UNNAMED and DEFAULT_VECTOR in known:
         return DEFAULT_VECTOR
     raise ValueError(
-        f"{definition['class']} has no {vector_title(name)}: in embed, pass a dict with an Embed for each name. "
+        f"{definition['class']} lacks {vector_title(name)}: in embed, pass a dict with an Embed for each name. "
         f"{describe_vectors(definition)}".rstrip()
     )
 

@@ -4,8 +4,10 @@ from types import SimpleNamespace
 
 import pyarrow as pa
 import pytest
+from ray import cloudpickle
 
 import weaviate
+from tests.support.declared_models import Model, assert_vectors_fit
 from tests.support.servers import NEWEST
 from weaviate import Tenant
 from weaviate.ray import WeaviateDatasink, WeaviateDatasource
@@ -63,3 +65,19 @@ def test_a_task_chooses_columns_and_takes_nested_values(weaviate_server):
         with pytest.raises(ValueError, match=r"rename='hit\.titel' is not a column"):
             misspelled.write([rows], SimpleNamespace(task_idx=0))
         client.schema.delete_class("RayHit")
+
+
+@pytest.mark.only(NEWEST)
+def test_a_task_embeds_with_the_model_of_its_client(weaviate_server):
+    embed = {"RayChunk": weaviate.Embed(Model(), ["title", "text"])}
+    rows = pa.table({"doc": ["a", "b"], "title": ["Sea", None], "text": ["tides", "flour"]})
+    with weaviate.Client(weaviate_server.url, embed=embed) as client:
+        sink = cloudpickle.loads(cloudpickle.dumps(WeaviateDatasink(client, "RayChunk", uuid="doc")))
+
+        for _ in range(2):
+            sink.write([rows], SimpleNamespace(task_idx=0))
+
+        assert len(assert_vectors_fit(client, "RayChunk", ["title", "text"])) == 2
+        with pytest.raises(TypeError, match="delete_missing"):
+            WeaviateDatasink(client, "RayChunk", delete_missing="all")
+        client.schema.delete_class("RayChunk")

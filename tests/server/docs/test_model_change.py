@@ -19,10 +19,10 @@ OLD_MODEL, NEW_MODEL = HashingVectorizer(), HashingVectorizer(1024)
 WITHOUT_GRAPHQL = {"DISABLE_GRAPHQL": "true"}
 STORE_AGAIN = """
 import sys
-from last_writer import store
-from library import Article, TypedClient
+from last_writer import connect, store
+from library import Article
 
-with TypedClient(sys.argv[1]) as client:
+with connect(sys.argv[1]) as client:
     assert store(client, list(client.data_object.iterate(Article))) == 5
 """
 

@@ -5,6 +5,7 @@ import re
 import shlex
 import sys
 from contextlib import closing
+from functools import partial
 from itertools import count
 from typing import NamedTuple
 
@@ -21,10 +22,11 @@ from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 from weaviate.exceptions import BatchError, WeaviateBaseError
 from weaviate.local import HashingVectorizer, LocalTransport
-from weaviate.warnings import WeaviateWarning
 
 PAGE = projects.RECIPES / "nightly-sync.md"
 SQLMODEL, DJANGO, VECTORIZER = ("\n".join(code) for _, code in blocks(PAGE, ("py no-run", "json")))
+
+READS = "graphql", "Search", "Aggregate"
 
 
 class Row(NamedTuple):
@@ -53,6 +55,8 @@ CHANGES = {
 MONDAY = [before for before, _ in CHANGES.values() if before]
 TUESDAY = [after for _, after in CHANGES.values() if after]
 NEW_TEXTS_OF_TUESDAY = ["Bees", "Bread", "Rain\nClouds", "Tides\nThe sun"]
+SAMPLE = 3
+"""The most unchanged texts that a night embeds to check the model."""
 
 
 def vector_of(text):
@@ -83,7 +87,7 @@ class Link:
         self.transport, self.writes, self.counter = transport, writes, count()
 
     def send(self, request, deadline):
-        is_write = request.method not in {"GET", "HEAD"} and not request.target.endswith(("graphql", "Search"))
+        is_write = request.method not in {"GET", "HEAD"} and not request.target.endswith(READS)
         if is_write and next(self.counter) >= self.writes:
             return answer(401)
         return self.transport.send(request, deadline)
@@ -102,13 +106,14 @@ class Project:
         assert codegen(shlex.split(generate.line)[1:]) == 0
         load_module("models.py")
         self.library, self.job = load_module("library.py"), load_module("sync.py")
-        self.job.embed = model
+        self.job.model = model
         with self.client() as client:
             client.schema.delete_all()
             client.schema.ensure(self.library)
 
     def client(self, writes=sys.maxsize):
-        return self.library.TypedClient(URL, transport=Link(self.transport, writes))
+        self.job.TypedClient = partial(self.library.TypedClient, transport=Link(self.transport, writes))
+        return self.job.connect(URL)
 
     def night(self, rows, writes=sys.maxsize):
         """Run the job with a new client, and return the texts that were embedded."""
@@ -168,15 +173,16 @@ def project(model, transport):
 
 
 @on("1.24", "1.39")
-def test_a_night_embeds_only_new_texts_and_a_quiet_night_does_nothing(project, model):
+def test_a_night_embeds_only_new_texts_and_a_quiet_night_writes_nothing(project):
     assert project.night(MONDAY) == sorted(row.text for row in MONDAY if row.text)
     project.assert_has(MONDAY)
 
-    assert project.night(TUESDAY) == NEW_TEXTS_OF_TUESDAY
+    paid = project.night(TUESDAY)
+    assert set(paid) >= set(NEW_TEXTS_OF_TUESDAY)
+    assert len(paid) <= len(NEW_TEXTS_OF_TUESDAY) + SAMPLE
     project.assert_has(TUESDAY)
 
-    model.calls_left = 0
-    project.night(TUESDAY, writes=0)
+    assert len(project.night(TUESDAY, writes=0)) <= SAMPLE
     project.assert_has(TUESDAY)
     project.assert_searchable()
 
@@ -199,7 +205,7 @@ def test_after_the_model_has_failed_halfway_the_next_night_pays_only_for_the_res
     project.night(MONDAY + drafts)
     project.assert_has(MONDAY + drafts)
 
-    model.calls_left = 1
+    model.calls_left = 2  # the sample, and one batch
     with pytest.raises(MemoryError):
         project.night(TUESDAY + finals)
     paid = list(model.texts)
@@ -209,8 +215,8 @@ def test_after_the_model_has_failed_halfway_the_next_night_pays_only_for_the_res
     rest = project.night(TUESDAY + finals)
 
     project.assert_has(TUESDAY + finals)
-    assert paid
-    assert sorted(paid + rest) == sorted(NEW_TEXTS_OF_TUESDAY + [row.text for row in finals])
+    assert len(paid) > SAMPLE
+    assert len(paid + rest) <= len(NEW_TEXTS_OF_TUESDAY + finals) + 2 * SAMPLE
     project.assert_searchable()
 
 
@@ -229,18 +235,20 @@ def test_a_night_can_end_after_any_write(project, wednesday):
         else:
             break
 
-    assert 4 <= writes < 19, "the night has an import, two updates and a delete"
+    assert 2 <= writes < 19, "the night has an import and a delete"
     project.assert_has(TUESDAY)
     project.assert_searchable()
 
 
-def test_a_rejected_row_does_not_hold_back_the_others(project):
+def test_a_rejected_row_stops_the_deletes_until_it_is_left_out(project):
     project.night(MONDAY)
-    project.job.embed = lambda texts: [[1.0, 0.0] if text == "Fog" else vector_of(text) for text in texts]
+    project.job.model = lambda texts: [[1.0, 0.0] if text == "Fog" else vector_of(text) for text in texts]
 
-    with pytest.warns(WeaviateWarning, match="not stored"), pytest.raises(BatchError):
+    with pytest.raises(BatchError):
         project.night([Row(11, "Fog", None, 11), *TUESDAY])
+    project.assert_has([*TUESDAY, CHANGES["deleted"][0]])
 
+    project.night(TUESDAY)
     project.assert_has(TUESDAY)
 
 
@@ -251,12 +259,12 @@ def test_an_empty_table_or_a_failed_query_deletes_nothing(project):
 
     project.night(MONDAY)
 
-    with pytest.raises(ValueError, match="no posts"):
+    with pytest.raises(ValueError, match="Nothing was deleted"):
         project.night([])
     with pytest.raises(ConnectionError):
         project.night(half_of_the_rows())
 
-    project.assert_has(MONDAY)
+    project.assert_has(TUESDAY[:4] + MONDAY[4:])
 
 
 @pytest.fixture
@@ -294,16 +302,7 @@ def test_a_vectorizer_embeds_only_changed_texts(with_vectorizer):
     assert set(project.stored()) == set(TUESDAY)
     assert vectors_by_post(project) == of_a_first_import
     assert {row.title for row in TUESDAY if row.title.lower() in embedded} == {"", "Bees", "Bread", "Rain", "Tides"}
-    assert project.night(TUESDAY, writes=0) == []
-
-
-@on("1.39")
-def test_without_its_list_of_properties_a_vectorizer_embeds_after_every_change(with_vectorizer):
-    project = with_vectorizer(VECTORIZER.replace('"properties": ["title", "body"]', ""))
-    before, after = CHANGES["a number becomes NULL"]
-    project.night([before])
-
-    assert len(project.night([after])) == 1
+    assert project.night(TUESDAY) == []
 
 
 SQLMODEL_TABLE = """
@@ -350,9 +349,9 @@ def fill(rows):
 THREE_NIGHTS = """
 import library
 from models import *
-from sync import sync
+from sync import connect, sync
 
-with library.TypedClient(":memory:") as client:
+with connect(":memory:") as client:
     client.schema.ensure(library)
     for rows in {nights!r}:
         fill(rows)
@@ -376,8 +375,8 @@ def test_the_rows_can_come_from_an_orm(table, lines, tmp_path):
 
     assert finished.stderr == ""
     assert finished.stdout.splitlines() == [
-        "9 new, 0 replaced, 0 updated, 0 deleted",
-        "1 new, 5 replaced, 2 updated, 1 deleted",
-        "0 new, 0 replaced, 0 updated, 0 deleted",
+        "9 stored, 0 deleted",
+        "9 stored, 1 deleted",
+        "9 stored, 0 deleted",
         str([tuple(row) for row in TUESDAY]),
     ]
