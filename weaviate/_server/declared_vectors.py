@@ -53,11 +53,14 @@ class DeclaredVector(NamedTuple):
 
     def text(self, values: Mapping[str, Any]) -> str | None:
         """Return the text to embed for an object with these properties, or None if it is blank."""
-        return joined_text(values.get(source) for source in self.sources)
+        return joined_text(map(values.get, self.sources))
 
     def found_in(self, vectors: Mapping[str, Any]) -> Any:
         """Return this vector from an object's vectors by name, or None."""
-        return next((vectors[name] for name in self.names if vectors.get(name) is not None), None)
+        for name in self.names:
+            if (found := vectors.get(name)) is not None:
+                return found
+        return None
 
     def compute(self, texts: Iterable[str]) -> Flow[dict[str, list[Any]]]:
         """Embed each different text once, in batches. A text that the model gave None for gets an empty vector."""

@@ -100,10 +100,11 @@ def joined_text(values: Iterable[object]) -> str | None:
     """Return the text to embed for the values of its sources, or None if all are blank."""
     texts: list[str] = []
     for value in values:
-        if not is_blank(value):
-            if not isinstance(value, str):
-                raise TypeError(f"expected a string or None, {value!r:.80} was given")
-            texts.append(value)
+        if isinstance(value, str):
+            if value and not value.isspace():
+                texts.append(value)
+        elif not is_blank(value):
+            raise TypeError(f"expected a string or None, {value!r:.80} was given")
     return "\n".join(texts) or None
 
 

@@ -137,8 +137,9 @@ class DeclaredChanges:
         planner = self._planner
         definition = planner.main.plan.definition or {}
         sources = {source for vector in self._vectors for source in vector.sources}
-        # Auto-schema may have added a source since the class was read. And a query hides expired objects.
-        if not sources <= properties_by_name(definition).keys() or expiry_filter(definition):
+        knows_sources = sources <= properties_by_name(definition).keys()  # auto-schema may have added one since
+        # A query hides expired objects, and has the values of only one replica.
+        if not knows_sources or expiry_filter(definition) or planner.look_up.level_for(planner.main):
             return {}, uuids
         found = yield from StoredValues(planner.connection, planner.look_up, planner.main, sources, ()).read(uuids)
         return dict(found.objects), sorted(found.unclear)

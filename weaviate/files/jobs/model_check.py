@@ -8,11 +8,11 @@ leaves a class with the vectors of both models.
 from __future__ import annotations
 
 import math
+import struct
 from itertools import chain
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import has_rows
-from weaviate.data.arrow_columns import unpacked
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -61,9 +61,10 @@ def check_model(vector: DeclaredVector, stored: Sequence[StoredText]) -> Flow[Ve
 
 
 def as_numbers(vector: Any) -> list[Any]:
-    """Return a stored vector or multi-vector as lists of numbers."""
-    numbers: list[Any] = unpacked([{"vector": vector}])[0]["vector"]
-    return numbers
+    """Return a stored vector or multi-vector as lists of numbers. `read_floats` would load numpy to shorten them."""
+    if isinstance(vector, bytes):
+        return list(struct.unpack(f"<{len(vector) // 4}f", vector))
+    return list(map(as_numbers, vector)) if isinstance(vector[0], bytes) else list(vector)
 
 
 def _difference(old: list[Any], new: list[Any]) -> float:

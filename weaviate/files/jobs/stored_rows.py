@@ -239,7 +239,8 @@ class StoredRows:
         uuids = {uuid for read in self._held for values, uuid, _ in read.entries if values.__class__ is dict}
         if not uuids:
             return Found({}, set())
-        return (yield from WholeObjects(planner.connection, planner.look_up, planner.main).read(sorted(uuids)))
+        objects = WholeObjects(planner.connection, planner.look_up, planner.main)
+        return (yield from objects.read(sorted(uuids), {row.uuid or "" for row in self._doubtful}))
 
     def _properties_in_doubt(self) -> set[str]:
         names = set[str]().union(*(row.lacking_properties for row in self._doubtful))

@@ -17,10 +17,9 @@ from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns
 from weaviate.data.object_messages import search_objects
 from weaviate.files.jobs.stored_values import Found, StoredValues
-from weaviate.search.filters import uuid_filter
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Collection, Sequence
 
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
@@ -44,14 +43,18 @@ class WholeObjects:
         self._properties = properties_by_name(self._definition)
         self._vectors = list(vectors_by_name(self._definition))
 
-    def read(self, uuids: Sequence[str]) -> Flow[Found]:
-        """Do as `StoredValues.read`."""
+    def read(self, uuids: Sequence[str], doubtful: Collection[str]) -> Flow[Found]:
+        """Do as `StoredValues.read`. An object may be missed unless it is `doubtful`, which only costs its embedding."""
         look_up, destination = self._look_up, self._destination
-        compares_replicas = look_up.level_for(destination) is not None
-        objects = None if compares_replicas else (yield from look_up.retry(partial(self._search, uuids), destination))
+        if look_up.level_for(destination):  # only a query compares replicas
+            return (yield from self._query(uuids))
+        # Nearly all uuids were written in lower case. Asking for every spelling takes the server twice as long.
+        objects = yield from look_up.retry(partial(self._search, uuids), destination)
         if objects is None:
             return (yield from self._query(uuids))
-        return Found(objects, (yield from look_up.overlooked(destination, [it for it in uuids if it not in objects])))
+        rest = [uuid for uuid in doubtful if uuid not in objects]
+        others = (yield from self._query(rest)) if rest else Found({}, set())
+        return Found(objects | others.objects, others.unclear)
 
     def _search(self, uuids: Sequence[str]) -> Flow[dict[str, JsonObject] | None]:
         """Return the objects by uuid, or None if messages can't give them whole."""
@@ -61,7 +64,11 @@ class WholeObjects:
             "collection": name,
             "tenant": self._destination.tenant or "",
             "limit": len(uuids),
-            "filters": uuid_filter(uuids),
+            "filters": {
+                "operator": "OPERATOR_CONTAINS_ANY",
+                "target": {"property": "_id"},
+                "valueTextArray": {"values": list(uuids)},
+            },
         }
         try:
             _, found = yield from search_objects(self._connection.apis, name, columns, which)
