@@ -50,6 +50,8 @@ WORKS = (
     Work("import of 5,000 dicts", 15, imports=5000, warms_up=False),
     Work("import of 5,000 streamed dicts", 15, imports=5000, warms_up=False),
     Work("100,000 keyed rows again", 5),
+    Work("100,000 keyed rows again, which lack an empty property", 5),
+    Work("100,000 keyed rows again, by a column id", 5),
     Work("10 keyed rows again", 40, 5),
     Work("update of 1,000 dicts", 15),
     Work("update of 1,000 streamed dicts", 15),
@@ -91,6 +93,10 @@ def keyed_rows(count):
 def import_keyed(count):
     client.batch.import_objects(keyed_rows(count), "Keyed", uuid="title", progress=False)
 
+@functools.cache
+def numbered_rows(key):
+    return [{key: f"part {number}", "title": "Tides"} for number in range(100_000)]
+
 def set_and_remove_text():
     for summary in "Ebb and flow", None:
         client.data_object.update({"summary": summary}, "Memo", changes[0]["id"], tenant="anna")
@@ -116,6 +122,12 @@ works = {
     "import of 5,000 dicts": lambda: client.batch.import_objects(rows, "Imported", progress=False),
     "import of 5,000 streamed dicts": lambda: client.batch.import_objects(iter(rows), "Imported", progress=False),
     "100,000 keyed rows again": lambda: import_keyed(100_000),
+    "100,000 keyed rows again, which lack an empty property": lambda: client.batch.import_objects(
+        numbered_rows("sku"), "Sparse", uuid="sku", progress=False
+    ),
+    "100,000 keyed rows again, by a column id": lambda: client.batch.import_objects(
+        numbered_rows("id"), "Numbered", progress=False
+    ),
     "10 keyed rows again": lambda: import_keyed(10),
     "update of 1,000 dicts": lambda: client.batch.update_objects("Article", changes, progress=False),
     "update of 1,000 streamed dicts": lambda: client.batch.update_objects("Article", iter(changes), progress=False),
@@ -216,6 +228,10 @@ def compare(works: list[Work], commit: str) -> None:
                 values = {"title": f"Part {number % 20}", "number": number}
                 batch.add_data_object(values, "Article", UUID(int=number + 1), vector=[9, number])
         client.schema.create_class({"class": "Keyed", "properties": PROPERTIES[:1]})  # the warm-up fills it
+        for name, key in ("Sparse", "sku"), ("Numbered", "sourceId"):
+            client.schema.create_class(
+                {"class": name, "properties": [*PROPERTIES, {"name": key, "dataType": ["text"]}]}
+            )
         store_films(client)
         store_events(client)
         store_memos(client, provider)

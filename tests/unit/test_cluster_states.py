@@ -328,7 +328,9 @@ def test_a_closed_export_waits_no_longer():
 def test_what_is_really_missing_takes_no_wait():
     node = Node(1)
 
-    result = node.client.batch.update_objects("Note", [{"id": uuid, "status": "new"} for uuid in IDS[:2]])
+    result = node.client.batch.update_objects(
+        "Note", [{"id": uuid, "status": "new"} for uuid in IDS[:2]], raise_on_error=False
+    )
     with pytest.raises(UnexpectedStatusCodeException, match="The class Notes does not exist, did you mean 'Note'"):
         next(node.client.data_object.iterate("Notes"))
 

@@ -76,7 +76,7 @@ def test_a_row_whose_references_are_refused_fails_with_them():
     client = client_with_pages(ScriptedLocalMode(answers={"/references/parent": FORBIDDEN}))
 
     with pytest.warns(UserWarning, match="stored without its references, because the server refused them"):
-        result = client.batch.import_objects([child(TWO), ROOT], "Page", uuid="id")
+        result = client.batch.import_objects([child(TWO), ROOT], "Page", uuid="id", raise_on_error=False)
 
     (failed,) = result.failed
     assert (result.stored, failed.index, failed.stored) == (1, 0, None)
@@ -106,7 +106,7 @@ def test_a_row_fails_if_the_server_refuses_one_of_its_references_to_missing_obje
     client = client_with_pages(ScriptedLocalMode(refuse_the_last))
 
     with pytest.warns(UserWarning, match="stored without its references.*the disk is full"):
-        result = client.batch.import_objects([child(TWO, DELETED), ROOT], "Page", uuid="id")
+        result = client.batch.import_objects([child(TWO, DELETED), ROOT], "Page", uuid="id", raise_on_error=False)
 
     assert (result.stored, [item.uuid for item in result.failed]) == (1, [ONE])
 
@@ -117,7 +117,9 @@ def test_a_reference_that_a_tenant_refuses_over_rest_fails_its_row():
     client.batch.configure(callback=lambda _results: None)  # a callback needs the results of the REST API
 
     with pytest.warns(UserWarning, match="stored without a reference"):
-        result = client.batch.import_objects([child(DELETED), ROOT], "Page", uuid="id", tenant="ada")
+        result = client.batch.import_objects(
+            [child(DELETED), ROOT], "Page", uuid="id", tenant="ada", raise_on_error=False
+        )
 
     assert (result.stored, [item.uuid for item in result.failed]) == (1, [ONE])
 
@@ -128,7 +130,9 @@ def test_a_missing_target_in_another_class_still_fails_its_row():
     client.schema.property.create("Page", prop("site", "Site"))
 
     with pytest.warns(UserWarning, match="not stored"):
-        result = client.batch.import_objects([child(TWO) | {"site": [DELETED]}, ROOT], "Page", uuid="id")
+        result = client.batch.import_objects(
+            [child(TWO) | {"site": [DELETED]}, ROOT], "Page", uuid="id", raise_on_error=False
+        )
 
     (failed,) = result.failed
     assert (result.stored, failed.stored) == (1, False)

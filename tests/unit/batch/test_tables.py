@@ -218,7 +218,7 @@ def test_a_bad_value_fails_only_its_row(server):
     )
 
     with pytest.warns(UserWarning, match="^4 of 5 objects were not stored"):
-        result = batch_on(server).import_objects(table, "Article", uuid="key", vector="embedding")
+        result = batch_on(server).import_objects(table, "Article", uuid="key", vector="embedding", raise_on_error=False)
 
     assert [(failed.uuid, failed.reason.partition(": ")[2]) for failed in result.failed] == [
         ("", "ValueError: '7' is not a uuid, a beacon or the URL of an object: generate_uuid5 makes one from a key"),

@@ -15,6 +15,7 @@ META = {"name": "meta", "dataType": ["object"], "nestedProperties": [{"name": "p
 @pytest.fixture
 def strict(tmp_path):
     with weaviate.Client(":memory:", additional_config=weaviate.Config(validation="schema")) as client:
+        client.batch.configure(raise_on_error=False)
         client.data_object.create({"status": "live"}, "Book", A)
         client.schema.property.create("Book", META)
         yield Library(client, tmp_path)

@@ -271,7 +271,9 @@ def test_a_user_who_may_only_write(caplog):
         return send(request) if is_allowed else Response(403, {}, b"")
 
     with client_behind(respond) as client:
-        result = client.batch.import_objects([{"sum": CHECKSUM, "note": None}], "Book", uuid="content")
+        result = client.batch.import_objects(
+            [{"sum": CHECKSUM, "note": None}], "Book", uuid="content", if_exists="replace"
+        )
 
     assert result.stored == 1
     assert "the server chooses the data types" in caplog.text

@@ -7,6 +7,7 @@ import pytest
 from tests.support.definitions import ONE, TWO, prop, stored
 from tests.support.expiring_classes import typed
 from tests.unit.files.inputs import ARROW_FORMS, FORMS, OBJECT_FORMS, written
+from weaviate.exceptions import BatchError
 
 DEFINITION = {
     "class": "Photo",
@@ -15,8 +16,7 @@ DEFINITION = {
 }
 Photo = typed(DEFINITION)
 BLOB = "cGljdHVyZQ=="
-WARNING = "image has a hash in place of its blob, and Weaviate hashes it again"
-LEFT_OUT = "image has a hash in place of its blob, and the update leaves it out"
+REFUSAL = "image has a hash in place of its blob, and Weaviate would hash it again"
 OTHER_HASH = "ab" * 32
 
 
@@ -50,8 +50,8 @@ def write_whole(client, call, photo):
 
 
 @pytest.mark.parametrize("call", ["create", "replace", "batch", "import", "upsert"])
-def test_a_whole_write_of_a_read_object_warns_before_it_writes_and_the_blob_helps(client, photo, call):
-    with pytest.raises(UserWarning, match=WARNING):
+def test_a_whole_write_of_a_read_object_is_refused_and_the_blob_helps(client, photo, call):
+    with pytest.raises((ValueError, BatchError), match=REFUSAL):
         write_whole(client, call, photo)
     assert list(stored(client, "Photo")) == [ONE]
 
@@ -86,36 +86,34 @@ def test_an_update_of_rows_leaves_out_a_hash_and_sends_a_blob(client, photo, for
     client.data_object.create({"title": "old"}, Photo, TWO)
     rows = [{"id": ONE, "title": "new", "image": photo.image}, {"id": TWO, "title": "new", "image": BLOB}]
 
-    with pytest.warns(UserWarning, match=LEFT_OUT):
-        client.batch.update_objects("Photo", written(rows, form, tmp_path))
+    client.batch.update_objects("Photo", written(rows, form, tmp_path))
 
     assert list(stored(client, "Photo").values()) == [{"title": "new", "image": photo.image}] * 2
 
 
 def test_an_update_by_a_filter_leaves_out_a_hash(client, photo):
-    with pytest.warns(UserWarning, match=LEFT_OUT):
-        client.batch.update_objects("Photo", {"title": "new", "image": photo.image}, all_objects=True)
+    client.batch.update_objects("Photo", {"title": "new", "image": photo.image}, all_objects=True)
 
     assert stored(client, "Photo") == {ONE: {"title": "new", "image": photo.image}}
 
 
-def test_an_update_warns_of_a_new_hash_before_it_writes(client, photo):
+def test_an_update_fails_a_row_with_another_hash(client, photo):
     rows = [{"id": ONE, "title": "new", "digest": OTHER_HASH}]
 
-    with pytest.raises(UserWarning, match=LEFT_OUT) as raised:
+    with pytest.raises(BatchError, match=REFUSAL) as raised:
         client.batch.update_objects(Photo, rows, rename={"digest": "image"})
 
     assert (raised.value.result.updated, len(raised.value.result.failed)) == (0, 1)
     assert stored(client, "Photo") == {ONE: {"title": "old", "image": photo.image}}
 
 
-def test_an_update_without_the_column_of_hashes_does_not_warn(client, photo):
+def test_an_update_without_the_column_of_hashes_keeps_the_hash(client, photo):
     client.batch.update_objects(Photo, [{"id": ONE, "title": "new", "image": photo.image}], rename={"image": None})
 
     assert stored(client, "Photo") == {ONE: {"title": "new", "image": photo.image}}
 
 
-def test_an_update_from_an_export_with_its_schema_does_not_warn(client, photo, tmp_path):
+def test_an_update_from_an_export_with_its_schema_keeps_the_hash(client, photo, tmp_path):
     path = written([{"id": ONE, "title": "new", "image": photo.image}], "jsonl", tmp_path)
     (tmp_path / "rows.jsonl.schema.json").write_text(json.dumps({"classes": [DEFINITION]}))
 
@@ -124,61 +122,59 @@ def test_an_update_from_an_export_with_its_schema_does_not_warn(client, photo, t
     assert stored(client, "Photo") == {ONE: {"title": "new", "image": photo.image}}
 
 
-def test_an_update_by_a_filter_warns_of_a_hash_that_a_typed_object_was_given(client, photo):
+def test_an_update_by_a_filter_refuses_a_hash_that_a_typed_object_was_given(client, photo):
     photo.image = OTHER_HASH
 
     for changes in photo, Photo(image=OTHER_HASH):
-        with pytest.raises(UserWarning, match=LEFT_OUT):
+        with pytest.raises(BatchError, match=REFUSAL):
             client.batch.update_objects(Photo, changes, all_objects=True)
 
 
-def test_an_upsert_creates_a_row_without_its_hash(client, photo):
-    with pytest.warns(UserWarning, match=LEFT_OUT):
+def test_an_upsert_creates_no_object_of_a_row_with_a_hash(client, photo):
+    with pytest.raises(BatchError, match=REFUSAL):
         client.batch.update_objects(Photo, [{"id": TWO, "title": "new", "image": photo.image}], upsert=True)
 
-    assert stored(client, "Photo")[TWO] == {"title": "new"}
+    assert list(stored(client, "Photo")) == [ONE]
 
 
 @pytest.mark.parametrize("form", FORMS + OBJECT_FORMS)
-def test_an_import_warns_of_a_hash_before_it_writes(client, photo, form, tmp_path):
+def test_an_import_fails_a_row_with_a_hash(client, photo, form, tmp_path):
     rows = written([{"id": ONE, "title": "new", "image": photo.image}], form, tmp_path, Photo)
 
-    with pytest.raises(UserWarning, match=WARNING):
+    with pytest.raises(BatchError, match=REFUSAL):
         client.batch.import_objects(rows, Photo)
 
     assert stored(client, "Photo") == {ONE: {"title": "old", "image": photo.image}}
 
 
-def test_an_import_warns_only_of_a_hash_that_it_does_not_skip(client, photo):
+def test_an_import_fails_only_a_hash_that_it_does_not_skip(client, photo):
     client.batch.import_objects([{"id": ONE, "image": photo.image}], Photo, if_exists="skip")
 
-    with pytest.raises(UserWarning, match=WARNING) as raised:
+    with pytest.raises(BatchError, match=REFUSAL) as raised:
         client.batch.import_objects([{"id": TWO, "image": photo.image}], Photo, if_exists="skip")
 
     assert len(raised.value.result.failed) == 1
     assert list(stored(client, "Photo")) == [ONE]
 
 
-def rows_with_late_hashes(photo):
-    return ({"image": BLOB if number < 60 else photo.image} for number in range(120))
+def test_an_import_stores_the_rows_beside_those_with_a_hash(client, photo):
+    rows = ({"image": BLOB if number < 60 else photo.image} for number in range(120))
 
-
-def test_an_import_warns_once_and_stores_all_rows(client, photo):
-    with pytest.warns(UserWarning, match=WARNING) as warned:
-        result = client.batch.import_objects(rows_with_late_hashes(photo), Photo)
-
-    assert (len(warned), result.stored) == (1, 120)
-
-
-def test_an_import_that_the_warning_ends_accounts_for_every_row_that_it_took(client, photo):
-    rows = rows_with_late_hashes(photo)
-
-    with pytest.raises(UserWarning, match=WARNING) as raised:
+    with pytest.raises(BatchError, match=REFUSAL) as raised:
         client.batch.import_objects(rows, Photo)
 
-    result = raised.value.result
-    assert result.stored + len(result.failed) + len(list(rows)) == 120
+    assert (raised.value.result.stored, len(raised.value.result.failed)) == (60, 60)
     assert {values["image"] for values in stored(client, "Photo").values()} == {photo.image}
+
+
+def test_the_import_of_an_export_does_not_erase_the_hash_that_it_leaves_out(client, photo, tmp_path):
+    path = written([{"id": ONE, "title": "new", "image": photo.image}], "jsonl", tmp_path)
+    (tmp_path / "rows.jsonl.schema.json").write_text(json.dumps({"classes": [DEFINITION]}))
+
+    with pytest.raises(ValueError, match="a row would erase image"):
+        client.batch.import_objects(path, Photo)
+
+    assert stored(client, "Photo") == {ONE: {"title": "old", "image": photo.image}}
 
 
 @pytest.mark.parametrize("is_import", [True, False])
@@ -187,7 +183,7 @@ def test_the_null_of_a_database_dump_is_no_blob(client, photo, tmp_path, is_impo
     path = written(rows, "csv", tmp_path)
 
     if is_import:
-        client.batch.import_objects(path, Photo)
+        client.batch.import_objects(path, Photo, if_exists="replace")
     else:
         client.batch.update_objects(Photo, path, upsert=True)
 

@@ -11,6 +11,7 @@ import pyarrow.parquet as pq
 import pydantic
 import pytest
 
+from tests.unit.files.inputs import written
 from weaviate.cli.command_line import main
 from weaviate.util import generate_uuid5
 
@@ -212,7 +213,7 @@ def test_a_row_keeps_the_content_uuid_that_it_got_while_the_option_was_ignored(b
     books.load(source(books, kind, rows), uuid="content")
     before = books.objects().keys()
 
-    books.load(source(books, kind, rows), uuid="content", **options)
+    books.load(source(books, kind, rows), uuid="content", if_exists="replace", **options)
 
     assert books.objects().keys() == before
 
@@ -394,3 +395,32 @@ def test_null_must_be_a_string_or_nan(books, null):
     with pytest.raises(TypeError, match="null must be one string"):
         books.client.batch.import_objects(PEOPLE, "Book", null=null)
     books.client.batch.import_objects(PEOPLE, "Book", null=float("nan"))
+
+
+@pytest.mark.parametrize("form", ["dicts", "generator", "pandas", "csv"])
+def test_a_misspelled_drop_is_refused_before_its_column_is_stored(books, form):
+    rows = [{"team": "Engines", "salary": 100}]
+
+    with pytest.raises(ValueError, match="rename drops 'salry'") as raised:
+        books.load(written(rows, form, books.folder), rename={"salry": None})
+    books.load(written(rows, form, books.folder), rename=raised.value.note.value)
+
+    assert [item["properties"] for item in books.objects().values()] == [{"team": "Engines"}]
+
+
+def test_a_misspelled_drop_is_refused_when_a_later_row_of_a_stream_has_the_column(books):
+    rows = ({"team": "Sails"} | ({"salary": 100} if number > 1100 else {}) for number in range(1110))
+
+    with pytest.raises(ValueError, match="rename drops 'salry'"):
+        books.load(rows, rename={"salry": None})
+
+    assert set(books.column("salary")) == {None}
+
+
+@pytest.mark.parametrize(
+    "rename", [{"email2": None}, {"password": None}, {"internal_id": None}, {"notes": None, "note": "note"}]
+)
+def test_a_column_that_only_some_sources_have_can_be_dropped_beside_a_similar_one(books, rename):
+    row = {"email": "a@example.org", "passport": "none", "external_id": "7", "note": "new"}
+
+    assert books.load([row], rename=rename).stored == 1

@@ -1,22 +1,23 @@
-"""An import says which stored values and vectors it erases, but only if a stored object shows that."""
+"""An import stops before it erases a stored value for which its rows have no column."""
 
 import asyncio
+import re
+import shlex
 
+import openpyxl
 import pandas as pd
 import pytest
 
 import weaviate
-from tests.support.definitions import typed, uid
+from tests.support.definitions import stored, typed, uid
 from tests.support.stand_ins import DisguisedLocalMode, answer, disguised
 from tests.unit.files.inputs import ARROW_FORMS, FORMS, written
 from weaviate.cli.command_line import main
-from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 from weaviate.local import HashingVectorizer
 
 BOOK = {"class": "Book", "vectorizer": "none", "properties": typed(title="text", pages="int")}
 OWN_VECTOR = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
 ROWS = [{"id": uid(number), "title": f"Volume {number}", "pages": number} for number in range(1, 13)]
-FILES_AND_TABLES = ["pandas", "polars", "parquet", "jsonl", "csv", "xlsx", *ARROW_FORMS]
 CONTAINERS = [*FORMS, *ARROW_FORMS, "dataclass", "pydantic"]
 
 
@@ -30,13 +31,20 @@ def with_named_vectors(*names):
     return {"class": "Book", "properties": BOOK["properties"], "vectorConfig": dict.fromkeys(names, OWN_VECTOR)}
 
 
-def losses(caplog):
-    """Return what each line of the log names as lost, or the whole line if it is about something else."""
-    return [line.rpartition(" lose ")[2].partition(", because")[0] for line in caplog.messages]
+def refused(lost):
+    return pytest.raises(ValueError, match=f"a row would erase {lost} of the stored object")
+
+
+def first_book(client):
+    found = client.data_object.get_by_id(uid(1), class_name="Book", with_vector=True)
+    return found["properties"], found.get("vector")
 
 
 def is_look_up(request):
-    return request.method == "GET" and request.target.startswith("/v1/objects")
+    """Return True for a read of stored values. The checks of vector indexes and of large integers are others."""
+    content = request.content or b""
+    is_query = b"{Get{" in content and b"ContainsAny" in content and b"near" not in content
+    return is_query or request.target.startswith("/v1/objects")
 
 
 def count_look_ups(server):
@@ -54,93 +62,216 @@ def client(server):
         yield client
 
 
-# Keys that are uuids
+# The refusal, and its ways out
 
 
-@pytest.mark.parametrize("form", FILES_AND_TABLES)
-def test_rows_without_a_property_and_the_vector_get_one_note(either_client, tmp_path, caplog, form):
-    rows = [{"id": row["id"], "pages": 0} for row in ROWS]
+@pytest.mark.parametrize("form", CONTAINERS)
+def test_rows_without_a_property_and_the_vector_are_refused_before_any_write(either_client, tmp_path, form):
+    rows = [{"id": uid(50), "pages": 0}, *({"id": row["id"], "pages": 0} for row in ROWS)]
+    before = stored(fill(either_client), "Book")
 
-    result = fill(either_client).batch.import_objects(written(rows, form, tmp_path), "Book")
+    with refused("title, the vector"):
+        either_client.batch.import_objects(written(rows, form, tmp_path), "Book")
 
-    assert result.stored == len(ROWS)
-    assert losses(caplog) == ["title, the vector"]
-
-
-def test_the_note_costs_one_request_and_precedes_the_first_write(client, server, caplog):
-    fill(client).batch.configure(batch_size=2, dynamic=False)
-    notes_at_writes = []
-
-    def watch(request, send):
-        if request.method == "POST":
-            notes_at_writes.append(losses(caplog))
-        return disguised(send(request))
-
-    server.script = watch
-    client.batch.import_objects(pd.DataFrame(ROWS), "Book")
-
-    assert notes_at_writes[0] == notes_at_writes[-1] == ["the vector"]
-    assert count_look_ups(server) == 1
+    assert stored(either_client, "Book") == before
 
 
-@pytest.mark.parametrize("first_id", [None, uid(99)])
-def test_a_new_row_before_the_last_object_of_the_class_hides_no_loss(client, caplog, first_id):
-    rows = [{"id": first_id, "title": "New", "pages": 1}, ROWS[-1]]
+@pytest.mark.parametrize("form", CONTAINERS)
+def test_a_price_list_is_refused_and_both_ways_out_do_what_they_say(books, form):
+    books.load([{"isbn": "a", "title": "Tides", "pages": 7, "price": 5}], uuid="isbn")
+    prices = [{"isbn": "a", "price": 6}, {"isbn": "b", "price": 2}]
+    with refused("pages, title") as raised:
+        books.load(written(prices, form, books.folder), uuid="isbn")
+    assert re.search(r'batch\.update_objects\(\.\.\., upsert=True\).* pass if_exists="replace"', str(raised.value))
 
-    fill(client).batch.import_objects(pd.DataFrame(rows), "Book")
+    books.client.batch.update_objects("Book", written(prices, form, books.folder), uuid="isbn", upsert=True)
+    assert (books.column("title"), books.column("price")) == ([None, "Tides"], [2, 6])
 
-    assert "the vector" in losses(caplog)
+    books.load(written(prices, form, books.folder), uuid="isbn", if_exists="replace")
+    assert (books.column("title"), books.column("price")) == ([None, None], [2, 6])
 
 
-def test_only_the_objects_of_the_same_tenant_count(client, caplog):
+def test_a_row_that_lacks_a_key_is_refused_although_other_rows_have_it(books):
+    books.load([{"isbn": "a", "title": "Tides", "price": 5}], uuid="isbn")
+
+    with refused("title"):
+        books.load([{"isbn": "b", "title": "Rays", "price": 1}, {"isbn": "a", "price": 6}], uuid="isbn")
+
+
+def test_the_option_columns_is_no_permission_to_erase(books):
+    with refused("pages"):
+        fill(books.client, vector=None).batch.import_objects(ROWS, "Book", columns=["title"])
+
+
+@pytest.mark.parametrize("value", [0, 2**40])
+def test_any_integer_is_a_value(client, value):
+    fill(client, vector=None).data_object.update({"pages": value}, "Book", uid(1))
+
+    with refused("pages"):
+        client.batch.import_objects([{"id": uid(1), "title": "Tides"}], "Book")
+
+
+def test_a_program_that_links_after_each_import_is_refused_and_can_replace(books):
+    books.create(title="text", sequel="Book")
+    books.load(ROWS[:1])
+    books.client.data_object.reference.add(uid(1), "sequel", uid(1), "Book", "Book")
+
+    with refused("sequel"):
+        books.load(ROWS[:1])
+    books.load(ROWS[:1], if_exists="replace")
+
+    assert not first_book(books.client)[0].get("sequel")
+
+
+def test_only_the_objects_of_the_same_tenant_count(client):
     fill(client, BOOK | {"multiTenancyConfig": {"enabled": True, "autoTenantCreation": True}}, tenant="north")
 
-    client.batch.import_objects(pd.DataFrame(ROWS), "Book", tenant="south")
-    assert losses(caplog) == []
-
-    client.batch.import_objects(pd.DataFrame(ROWS), "Book", tenant="north")
-    assert losses(caplog) == ["the vector"]
+    assert client.batch.import_objects(ROWS, "Book", tenant="south").stored == len(ROWS)
+    with refused("the vector"):
+        client.batch.import_objects(ROWS, "Book", tenant="north")
 
 
 @pytest.mark.parametrize(("kept", "lost"), [("vectors.default", "cover"), ("vectors.cover", "default")])
-def test_the_note_names_the_vector_that_the_rows_lack(client, caplog, kept, lost):
+def test_the_refusal_names_the_vector_that_the_rows_lack(client, kept, lost):
     fill(client, with_named_vectors("default", "cover"), {"default": [1, 2], "cover": [3, 4]})
 
-    client.batch.import_objects(pd.DataFrame([ROWS[0] | {kept: [5, 6]}]), "Book")
+    with refused(f"the vector {lost}"):
+        client.batch.import_objects(pd.DataFrame([ROWS[0] | {kept: [5, 6]}]), "Book")
 
-    assert losses(caplog) == [f"the vector {lost}"]
+
+def test_a_refusal_comes_before_the_model_is_paid(books):
+    texts = []
+    embed = weaviate.Embed(lambda some: texts.extend(some) or [[3, 4]] * len(some), "title")
+
+    with refused("pages"):
+        fill(books.client).batch.import_objects([{"id": uid(1), "title": "Tides"}], "Book", vector=embed)
+
+    assert texts == []
+
+
+def test_a_late_refusal_accounts_for_every_row(books):
+    rows = [*({"id": uid(number)} for number in range(100, 1200)), {"id": uid(1)}]
+
+    with refused("pages, title") as raised:
+        fill(books.client, vector=None).batch.import_objects(iter(rows), "Book")
+
+    result = raised.value.result
+    assert result.stored + len(result.failed) == result.read == len(rows)
+    assert len(books.objects()) == len(ROWS) + result.stored
+
+
+# The command
+
+
+@pytest.fixture
+def database(tmp_path):
+    with weaviate.Client(path=tmp_path / "books.db") as client:
+        fill(client)
+    return tmp_path / "books.db"
+
+
+def run(database, *arguments):
+    return main([*map(str, arguments), "--class=Book", f"--url={database}"])
 
 
 @pytest.mark.parametrize("flags", [[], ["--dry-run"]])
-def test_the_command_prints_the_note(tmp_path, capsys, flags):
-    database, export = tmp_path / "books.db", str(tmp_path / "books.jsonl")
+def test_the_first_option_in_the_refusal_of_an_edited_spreadsheet_keeps_the_vectors(database, tmp_path, capsys, flags):
+    path = tmp_path / "books.xlsx"
+    assert run(database, "export", f"--out={path}") == 0
+    book = openpyxl.load_workbook(path)
+    book.active["B2"] = "Corrected"
+    book.active.append([uid(50), "Added", 5])
+    book.save(path)
+    capsys.readouterr()
+
+    assert run(database, "import", path, *flags) == 1
+    option = re.search(r"would erase the vector .*?update_objects.*?\((--.*?)\)", capsys.readouterr().err)[1]
+    assert run(database, "import", path, *shlex.split(option), *flags) == 0
+
+    assert re.search(r"(checked|updated) 13 objects in .*, 1 of them new", capsys.readouterr().err)
     with weaviate.Client(path=database) as client:
-        fill(client)
-    assert main(["export", "--class=Book", f"--out={export}", f"--url={database}"]) == 0
-
-    assert main(["import", export, "--class=Book", f"--url={database}", *flags]) == 0
-
-    assert "lose the vector" in capsys.readouterr().err
+        assert first_book(client) == ({"title": "Volume 1" if flags else "Corrected", "pages": 1}, [1, 2])
+        assert client.data_object.exists(uid(50), "Book") is not bool(flags)
 
 
-@pytest.mark.parametrize("form", FILES_AND_TABLES)
-def test_the_advised_update_keeps_the_rest(books, caplog, form):
-    fill(books.client).batch.update_objects("Book", written([{"id": uid(1), "pages": 0}], form, books.folder))
+def test_the_command_replaces_on_request(database, tmp_path):
+    assert run(database, "import", written([{"id": uid(1), "pages": 0}], "csv", tmp_path), "--if-exists=replace") == 0
 
-    assert books.contents()[uid(1)] == ({"title": "Volume 1", "pages": 0}, [1, 2])
-    assert losses(caplog) == []
+    with weaviate.Client(path=database) as client:
+        assert first_book(client) == ({"pages": 0}, None)
+
+
+def test_an_update_by_the_command_stores_the_rest_and_fails_for_a_rejected_row(database, tmp_path, capsys):
+    path = written([{"id": uid(2), "pages": "many"}, {"id": uid(1), "pages": 0}], "csv", tmp_path)
+
+    assert run(database, "import", path, "--if-exists=update") == 1
+
+    assert re.fullmatch(
+        r"not stored: line 2: pages is 'many'.*\nupdated 1 object .*1 failed\n", capsys.readouterr().err
+    )
+    with weaviate.Client(path=database) as client:
+        assert first_book(client) == ({"title": "Volume 1", "pages": 0}, [1, 2])
+
+
+@pytest.mark.parametrize("options", [[], ["--class=Book", "--failed=failed.jsonl"]])
+def test_an_update_by_the_command_needs_a_class_and_writes_no_file_of_whole_objects(database, tmp_path, options):
+    path = written(ROWS, "csv", tmp_path)
+
+    assert main(["import", str(path), "--if-exists=update", f"--url={database}", *options]) == 2
+
+
+# What is spared
+
+
+@pytest.mark.parametrize(
+    ("rows", "options"),
+    [
+        ([{"id": uid(1), "title": "Tides", "pages": None}], {}),
+        (f"id,title,pages\n{uid(1)},Tides,\n", {}),
+        ([{"id": uid(1), "title": "Tides", "pages": 7}], {"rename": {"pages": None}}),
+        ([{"id": uid(1), "title": "Tides"}], {"rename": {"pages": None}}),
+    ],
+)
+def test_none_an_empty_cell_and_a_dropped_column_erase_on_purpose(books, rows, options):
+    fill(books.client, vector=None)
+
+    books.load(books.file("a.csv", rows) if isinstance(rows, str) else rows, **options)
+
+    assert first_book(books.client) == ({"title": "Tides"}, None)
+
+
+def test_a_client_that_accepts_erased_values_needs_no_second_consent(books):
+    fill(books.client).with_options(accept=["erased-values"]).batch.import_objects([{"id": uid(1)}], "Book")
+
+    assert first_book(books.client) == ({}, None)
 
 
 @pytest.mark.parametrize("form", CONTAINERS)
 @pytest.mark.parametrize(("row", "key"), [({"id": uid(50), "title": "New"}, None), ({"title": "New"}, "title")])
-def test_a_first_and_a_repeated_import_get_no_note(books, caplog, form, row, key):
+def test_values_that_only_other_objects_have_are_no_obstacle(books, form, row, key):
     books.client.schema.create_class(BOOK)
     books.load([{"id": uid(51), "pages": 7, "vector": [1, 2]}])
 
     for _ in range(2):
         assert books.load(written([row], form, books.folder), uuid=key).stored == 1
 
-    assert losses(caplog) == []
+
+def test_the_last_row_of_a_key_wins_also_over_a_row_that_is_stored_by_then(books):
+    rows = [{"isbn": "a", "title": "Tides"}, *({"isbn": f"n{number}"} for number in range(1200)), {"isbn": "a"}]
+    books.load([{"isbn": "z", "title": "Rays"}], uuid="isbn")
+
+    assert books.load(rows, uuid="isbn").stored == 1201
+    assert set(books.column("title")) == {None, "Rays"}
+
+
+def test_an_inactive_tenant_keeps_its_error(books):
+    fill(books.client, BOOK | {"multiTenancyConfig": {"enabled": True, "autoTenantCreation": True}}, tenant="north")
+    books.client.schema.update_class_tenants("Book", [weaviate.Tenant("north", weaviate.TenantActivityStatus.COLD)])
+
+    assert "not active" in books.load(ROWS, tenant="north").failed[0].reason
+
+
+# Lookups
 
 
 @pytest.mark.parametrize("definition", [BOOK, with_named_vectors("default")])
@@ -148,65 +279,74 @@ def test_a_first_and_a_repeated_import_get_no_note(books, caplog, form, row, key
     ("added", "options"),
     [
         ({"vector": [3, 4]}, {}),
-        ({"vector": [3, 4]}, {"columns": ["title"]}),
         ({"vector": [3, 4]}, {"rename": {"vector": None, "pages": None}}),
         ({}, {"vector": [[3, 4]]}),
         ({}, {"vector": lambda _: [3, 4]}),
         ({}, {"vector": weaviate.Embed(lambda _: [[3, 4]], "title")}),
-        ({}, {"if_exists": "skip"}),
+        ({}, {"if_exists": "replace"}),
     ],
 )
-def test_rows_that_lack_nothing_by_accident_cost_no_request(client, server, caplog, definition, added, options):
-    result = fill(client, definition).batch.import_objects(pd.DataFrame([ROWS[0] | added]), "Book", **options)
+def test_rows_that_lack_nothing_by_accident_cost_no_look_up(client, server, definition, added, options):
+    fill(client, definition)
+    server.requests.clear()
 
-    assert (result.failed, count_look_ups(server), losses(caplog)) == ([], 0, [])
+    client.batch.import_objects(pd.DataFrame([ROWS[0] | added]), "Book", **options)
+
+    assert count_look_ups(server) == 0
 
 
-def test_a_new_class_costs_no_request(client, server):
+def test_a_new_class_costs_no_look_up(client, server):
     assert client.batch.import_objects(pd.DataFrame(ROWS), "Book").stored == len(ROWS)
     assert count_look_ups(server) == 0
 
 
-def test_a_vector_that_the_class_computes_costs_no_request(caplog):
+def test_a_vector_that_the_class_computes_costs_no_look_up():
     server = DisguisedLocalMode(vectorizer=HashingVectorizer())
-    with server.client() as client:
+    with server.client(query_api="graphql") as client:
         fill(client, BOOK | {"vectorizer": "text2vec-transformers"}, vector=None)
+        server.requests.clear()
 
         client.batch.import_objects(pd.DataFrame(ROWS), "Book")
 
-    assert (count_look_ups(server), losses(caplog)) == (0, [])
+    assert count_look_ups(server) == 0
 
 
-@pytest.mark.parametrize(
-    "failure",
-    [
-        *map(answer, [401, 403, 404, 429, 500, 503]),
-        answer(200, {"objects": ["no object"]}),
-        WeaviateConnectionError("connection reset"),
-        WeaviateTimeoutError("timed out"),
-        AssertionError("unexpected request"),
-    ],
-)
-def test_a_failed_look_up_is_not_retried_and_fails_no_import(client, server, caplog, failure):
-    def fail(request, send):
-        if not is_look_up(request):
-            return disguised(send(request))
-        if isinstance(failure, Exception):
-            raise failure
-        return failure
+def test_an_empty_class_costs_one_look_up_and_a_filled_one_a_query_for_1000_rows(client, server):
+    client.schema.create_class(BOOK)
+    rows = [{"id": uid(number), "title": "Tides"} for number in range(2100)]
 
-    server.script = fail
-    result = fill(client).batch.import_objects(pd.DataFrame(ROWS), "Book")
+    client.batch.import_objects(rows, "Book")
+    assert count_look_ups(server) == 1
 
-    assert (result.stored, count_look_ups(server), losses(caplog)) == (len(ROWS), 1, [])
+    server.requests.clear()
+    client.batch.import_objects(rows, "Book")
+    assert count_look_ups(server) == 1 + 3
 
 
-def test_a_client_without_repairs_sends_no_look_up():
-    server = DisguisedLocalMode()
-    with server.client(repairs=False) as client:
-        result = fill(client).batch.import_objects(pd.DataFrame(ROWS), "Book")
+def refuse_requests(server, is_refused):
+    forbidden = answer(403, {"error": [{"message": "forbidden"}]})
+    server.script = lambda request, send: forbidden if is_refused(request) else disguised(send(request))
 
-    assert (result.stored, count_look_ups(server)) == (len(ROWS), 0)
+
+def test_a_key_without_queries_is_protected_too(client, server):
+    fill(client)
+    refuse_requests(server, lambda request: request.target == "/v1/graphql")
+
+    assert client.batch.import_objects([{"id": uid(50)}], "Book").stored == 1
+    with refused("the vector"):
+        client.batch.import_objects(ROWS, "Book")
+
+
+@pytest.mark.parametrize("hidden", [is_look_up, lambda request: request.target.startswith("/v1/schema")])
+def test_a_key_that_can_not_read_must_say_that_it_replaces(client, server, hidden):
+    fill(client)
+    refuse_requests(server, hidden)
+
+    with server.client(query_api="graphql") as writer:
+        with pytest.raises(ValueError, match=r"can't be read .* To replace them unseen, pass if_exists=\"replace\""):
+            writer.batch.import_objects(ROWS, "Book")
+        assert writer.batch.import_objects(ROWS, "Book", if_exists="replace").stored == len(ROWS)
+        assert writer.batch.import_objects([{"title": "Without a key"}], "Book").stored == 1
 
 
 # Dicts that were read
@@ -220,115 +360,38 @@ def queried(client, *additional):
 READS = {
     "iterate": lambda client: client.data_object.iterate("Book"),
     "list": lambda client: list(client.data_object.iterate("Book")),
-    "export": lambda client: list(client.data_object.export("Book")),
+    "export": lambda client: list(client.data_object.export("Book", vectors=False)),
     "query": queried,
     "generator": lambda client: (row for row in queried(client)),
 }
 
 
 @pytest.mark.parametrize("read", READS)
-def test_dicts_that_were_read_without_their_vectors_get_one_note(books, caplog, read):
-    rows = READS[read](fill(books.client))
+def test_dicts_that_were_read_without_their_vectors_are_refused_and_an_update_keeps_these(client, read):
+    with refused("the vector"):
+        fill(client).batch.import_objects(READS[read](client), "Book")
 
-    result = books.client.batch.import_objects(rows, "Book")
+    client.batch.update_objects("Book", READS[read](client), upsert=True)
 
-    assert result.stored == len(ROWS)
-    assert losses(caplog) == ["the vector"]
+    assert list(stored(client, "Book", "vector").values()) == [[1, 2]] * len(ROWS)
 
 
-def test_dicts_of_an_asynchronous_iteration_get_one_note(caplog):
+def test_dicts_of_an_asynchronous_iteration_are_refused():
     async def main():
         async with weaviate.AsyncClient(":memory:") as client:
             await client.schema.create_class(BOOK)
             await client.batch.import_objects(ROWS, "Book", vector=lambda _: [1, 2])
-            return await client.batch.import_objects(client.data_object.iterate("Book"), "Book")
+            await client.batch.import_objects(client.data_object.iterate("Book"), "Book")
 
-    assert asyncio.run(main()).stored == len(ROWS)
-    assert losses(caplog) == ["the vector"]
-
-
-@pytest.mark.parametrize("read", READS)
-def test_dicts_that_were_read_cost_one_request(client, server, read):
-    rows = list(READS[read](fill(client)))
-    server.requests.clear()
-
-    client.batch.import_objects(iter(rows), "Book")
-
-    assert count_look_ups(server) == 1
+    with refused("the vector"):
+        asyncio.run(main())
 
 
-@pytest.mark.parametrize("read", READS)
-def test_the_advised_update_keeps_the_vectors_of_dicts_that_were_read(client, caplog, read):
-    client.batch.update_objects("Book", READS[read](fill(client)))
-
-    assert [item["vector"] for item in client.data_object.iterate("Book", include=["vector"])] == [[1, 2]] * len(ROWS)
-    assert losses(caplog) == []
-
-
-def test_dicts_that_were_read_with_their_vectors_cost_no_request(client, server, caplog):
+def test_dicts_that_were_read_with_their_vectors_cost_no_look_up(client, server):
     reads = [queried(fill(client), "vector"), list(client.data_object.iterate("Book", include=["vector"]))]
     server.requests.clear()
 
     for rows in reads:
         client.batch.import_objects(rows, "Book")
 
-    assert (count_look_ups(server), losses(caplog)) == (0, [])
-
-
-@pytest.mark.parametrize("container", [list, iter])
-@pytest.mark.parametrize(
-    "row",
-    [
-        ROWS[0],
-        ROWS[0] | {"creationTimeUnix": 1},
-        ROWS[0] | {"_additional": 7},
-        {"class": "Book", "id": uid(1), "properties": {"title": "Tides"}},
-    ],
-)
-def test_dicts_that_a_program_has_built_cost_no_request(client, server, container, row):
-    result = fill(client).batch.import_objects(container([row]), "Book")
-
-    assert (result.stored, count_look_ups(server)) == (1, 0)
-
-
-# Other keys
-
-
-@pytest.mark.parametrize("form", CONTAINERS)
-def test_a_price_list_names_the_properties_that_it_erases(books, caplog, form):
-    books.load([{"isbn": "a", "title": "Tides", "pages": 7, "price": 5}], uuid="isbn")
-
-    books.load(written([{"isbn": "a", "price": 6}], form, books.folder), uuid="isbn")
-
-    assert losses(caplog) == ["pages, title"]
-
-
-def test_references_that_a_program_adds_after_each_import_get_no_note(books, caplog):
-    books.create(title="text", sequel="Book")
-    books.load([{"id": uid(1), "title": "Tides", "sequel": [uid(1)]}])
-
-    books.load(pd.DataFrame([{"id": uid(1), "title": "Tides"}]))
-
-    assert losses(caplog) == []
-
-
-@pytest.mark.parametrize("form", [*FORMS, *ARROW_FORMS])
-@pytest.mark.parametrize(("author", "is_other_record"), [("Ada", False), ("Ben", True)])
-def test_a_second_source_that_counts_from_one_gets_a_note(books, caplog, form, author, is_other_record):
-    books.load(written([{"id": 1, "title": "Tides", "author": "Ada"}], form, books.folder))
-
-    books.load(written([{"id": 1, "title": "Bread", "author": author}], form, books.folder))
-
-    assert ("To add the rows instead: uuid='content'" in caplog.text) is is_other_record
-
-
-def test_an_edit_of_one_rows_only_text_is_not_taken_for_another_record(books, caplog):
-    rows = [{"id": number, "title": f"Part {number}"} for number in range(3)]
-    books.load(rows)
-    rows[1]["title"] = "Corrected"
-
-    books.load(rows)
-    assert "other texts" not in caplog.text
-
-    books.load([row | {"title": "February"} for row in rows])
-    assert "other texts" in caplog.text
+    assert count_look_ups(server) == 0

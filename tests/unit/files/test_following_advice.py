@@ -228,14 +228,14 @@ def test_an_object_is_written_before_it_is_updated(books):
     assert stored(books, article)["properties"] == {"title": "Waves"}
 
 
-def test_an_object_that_was_read_is_changed_by_an_update(books):
+def test_an_object_that_was_read_is_imported_under_its_uuid(books):
     books.client.data_object.create(Article(title="Tides"))
     (article,) = books.client.query.get(Article, [Article.title]).do()
     article.title = "Waves"
-    with pytest.raises(UserWarning, match="batch.update_objects"):
+    with pytest.raises(ValueError, match=r"pass uuid=lambda item: item\.uuid"):
         books.client.batch.import_objects([article], Article)
 
-    books.client.batch.update_objects(Article, [article])
+    books.client.batch.import_objects([article], Article, uuid=lambda item: item.uuid)
 
     assert [item["properties"] for item in books.client.data_object.iterate("Article")] == [{"title": "Waves"}]
 

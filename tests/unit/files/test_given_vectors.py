@@ -150,8 +150,6 @@ SHUFFLED = FRAME.iloc[[2, 0, 1]]
         (FRAME.set_index("title"), SERIES.set_axis(list("cab"))),
         (FRAME, SERIES.set_axis(pd.Index(list("cab"), name="title"))),
         (FRAME.set_axis([1, 3, 5]), SERIES.set_axis([1, 3, 4])),
-        (FRAME.set_axis([7, 0, 4]), SERIES),
-        (SHUFFLED.set_index("title"), SERIES),
     ],
     ids=[
         "shuffled rows",
@@ -161,26 +159,23 @@ SHUFFLED = FRAME.iloc[[2, 0, 1]]
         "keys",
         "keys in a column",
         "another filter",
-        "filtered and shuffled",
-        "shuffled keys",
     ],
 )
-def test_vectors_with_another_index_warn_before_any_write(books, frame, vector):
-    with pytest.raises(UserWarning, match="has another index than the rows"):
+def test_vectors_with_another_index_are_refused_before_any_write(books, frame, vector):
+    with pytest.raises(ValueError, match="has another index than the rows"):
         books.load(frame, vector=vector)
-    with pytest.raises(UserWarning, match="has another index than the rows"):
+    with pytest.raises(ValueError, match="has another index than the rows"):
         books.client.batch.update_objects("Book", frame, vector=vector, upsert=True)
 
     assert not books.client.schema.exists("Book")
 
 
 @pytest.mark.parametrize("given", [SERIES, pd.DataFrame(VECTORS)], ids=["series", "dataframe"])
-def test_both_ways_out_of_the_warning_about_the_index_work(books, given):
+def test_both_ways_out_of_the_refusal_of_the_index_work(books, given):
     by_position = [VECTORS[1], VECTORS[2], VECTORS[0]]
 
-    with pytest.warns(UserWarning, match=r"pass vectors\.loc\[frame\.index\].* pass vectors\.to_numpy\(\)"):
+    with pytest.raises(ValueError, match=r"pass vectors\.loc\[frame\.index\].* pass vectors\.to_numpy\(\)"):
         books.load(SHUFFLED, vector=given)
-    assert vectors(books) == by_position
 
     books.load(SHUFFLED, vector=given.loc[SHUFFLED.index])
     assert vectors(books) == VECTORS
@@ -189,15 +184,20 @@ def test_both_ways_out_of_the_warning_about_the_index_work(books, given):
     assert vectors(books) == by_position
 
 
-def test_the_warning_about_the_index_points_to_the_call_with_asyncio():
+def test_another_index_is_refused_with_asyncio():
     async def run():
         async with weaviate.AsyncClient(":memory:") as client:
             await client.batch.import_objects(SHUFFLED, "Book", vector=SERIES)
 
-    with pytest.warns(UserWarning, match="another index") as warned:
+    with pytest.raises(ValueError, match="another index"):
         asyncio.run(run())
 
-    assert [each.filename for each in warned] == [__file__]
+
+@pytest.mark.parametrize("index", [[0, 2, 3], [7, 0, 4], list("cab")])
+def test_vectors_that_are_only_numbered_go_to_the_rows_by_position(books, index):
+    books.load(FRAME.set_axis(index), vector=SERIES)
+
+    assert vectors(books) == VECTORS
 
 
 @pytest.mark.parametrize(
@@ -259,5 +259,5 @@ def test_unknown_options_without_vectors_still_only_warn(books, option):
 
 
 def test_rows_with_repeated_labels_are_not_advised_to_pair_by_index(books):
-    with pytest.raises(UserWarning, match="Check their order"):
-        books.load(FRAME.set_axis([0, 1, 0]), vector=SERIES)
+    with pytest.raises(ValueError, match="Check their order"):
+        books.load(FRAME.set_axis([0, 1, 0]), vector=SERIES.set_axis([1, 0, 2]))

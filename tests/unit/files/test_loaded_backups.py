@@ -1,13 +1,12 @@
-"""A backup that a program has loaded warns before it gives one tenant the objects of another."""
+"""A backup that a program has loaded is refused before it gives one tenant the objects of another."""
 
 import pytest
 
 from tests.support.definitions import stored, typed, uid
 from tests.unit.files.inputs import written
-from weaviate.warnings import WeaviateWarning
 
 DEFINITION = {"class": "Note", "multiTenancyConfig": {"enabled": True}, "properties": typed(text="text")}
-MERGE = "rows of other classes or tenants, which all go to the tenant north of Note"
+MERGE = "rows of several tenants, such as north and south, which would all go to the tenant north of Note"
 REPEATABLE = ["dicts", "pandas", "polars", "arrow"]
 STREAMS = ["generator", "arrow reader"]
 
@@ -40,40 +39,68 @@ def texts_of_north(client):
 
 
 @pytest.mark.parametrize("form", REPEATABLE)
-def test_a_list_or_table_warns_before_its_first_row_is_written(client, write_to_north, form):
-    with pytest.raises(WeaviateWarning, match=MERGE):
+def test_a_list_or_table_is_refused_before_its_first_row_is_written(client, write_to_north, form):
+    with pytest.raises(ValueError, match=MERGE):
         write_to_north(backup_of("south", 60) + backup_of("north"), form)
 
     assert texts_of_north(client) == []
 
 
 @pytest.mark.parametrize("form", STREAMS)
-def test_a_stream_warns_before_the_second_tenant_and_reports_the_rows_that_it_took(client, write_to_north, form):
-    with pytest.raises(WeaviateWarning, match=MERGE) as raised:
+def test_a_stream_is_refused_before_the_second_tenant(client, write_to_north, form):
+    with pytest.raises(ValueError, match=MERGE):
         write_to_north(backup_of("north") + backup_of("south", 1), form)
 
-    assert texts_of_north(client) == ["north"] * 4
-    assert [item.index for item in raised.value.result.failed] == [4]
+    assert "south" not in texts_of_north(client)
 
 
-def test_a_list_warns_even_if_its_first_row_names_no_tenant(client, write_to_north):
-    with pytest.raises(WeaviateWarning, match=MERGE):
+@pytest.mark.parametrize("form", STREAMS)
+def test_a_stream_is_refused_at_its_first_row_of_another_tenant(client, write_to_north, form):
+    with pytest.raises(ValueError, match=r"a row of the tenant south, which would go to north.* pass them as a list"):
+        write_to_north(backup_of("south", 120), form)
+    assert texts_of_north(client) == []
+
+    write_to_north(backup_of("south"), "dicts")
+
+    assert texts_of_north(client) == ["south"] * 4
+
+
+def test_a_list_is_refused_even_if_its_first_row_names_no_tenant(client, write_to_north):
+    with pytest.raises(ValueError, match=MERGE):
         write_to_north([{"id": uid(9), "text": "new"}, *backup_of("north"), *backup_of("south")], "dicts")
 
     assert "south" not in texts_of_north(client)
 
 
 @pytest.mark.parametrize("form", REPEATABLE + STREAMS)
-def test_tenants_are_merged_after_one_warning(client, write_to_north, form):
-    with pytest.warns(WeaviateWarning, match=MERGE) as warned:
-        write_to_north(backup_of("north", 3) + backup_of("south", 2) + backup_of("west", 1), form)
+def test_rows_without_their_origin_are_merged_as_the_refusal_says(client, write_to_north, form):
+    rows = backup_of("north", 3) + backup_of("south", 2)
+    with pytest.raises(ValueError, match="To merge them, remove _additional from the rows"):
+        write_to_north(rows, form)
 
-    assert len(warned) == 1
-    assert texts_of_north(client) == ["west", "south", "north"]
+    write_to_north([{"id": row["id"], "text": row["text"]} for row in rows], form)
+
+    assert texts_of_north(client) == ["south", "south", "north"]
 
 
-@pytest.mark.parametrize("form", ["dicts", "generator"])
-def test_the_rows_of_one_tenant_go_to_another_without_a_warning(client, write_to_north, form):
-    write_to_north(backup_of("south"), form)
+def test_the_tenant_of_a_client_takes_the_rows_of_another_only_if_the_call_names_it(client):
+    batch = client.with_options(tenant="north").batch
+    with pytest.raises(ValueError, match=r"but the client is for north\. To move them: tenant='north'"):
+        batch.import_objects(backup_of("south"), "Note")
+    assert texts_of_north(client) == []
+
+    batch.import_objects(backup_of("south"), "Note", tenant="north")
 
     assert texts_of_north(client) == ["south"] * 4
+
+
+@pytest.mark.parametrize(
+    ("origin", "kind"), [({"class": "Note", "tenant": "south"}, "tenants"), ({"class": "Draft"}, "classes")]
+)
+def test_a_class_without_tenants_takes_no_mixed_backup(either_client, origin, kind):
+    rows = [*backup_of("north"), {"id": uid(9), "text": "other", "_additional": origin}]
+
+    with pytest.raises(ValueError, match=f"rows of several {kind}, .* which would all go to Archive"):
+        either_client.batch.import_objects(rows, "Archive")
+
+    assert not either_client.schema.exists("Archive")

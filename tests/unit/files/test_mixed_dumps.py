@@ -1,13 +1,11 @@
 """A dump merges no tenants or classes in silence, and one row does not decide what is stored of another."""
 
 import json
-import warnings
 
 import pytest
 
 from tests.support.definitions import typed, uid
 from tests.unit.files.inputs import ARROW_FORMS, written
-from weaviate.warnings import WeaviateWarning
 
 WHOLE_OBJECTS = ["dicts", "generator", "jsonl"]
 TABLES = ["pandas", "polars", "parquet", *ARROW_FORMS]
@@ -26,20 +24,18 @@ def with_tenants(books):
 
 
 @pytest.mark.parametrize(
-    ("form", "error", "advice"),
+    ("form", "advice"),
     [
-        ("dicts", WeaviateWarning, "each class and tenant separately"),
-        ("generator", WeaviateWarning, "each class and tenant separately"),
-        ("jsonl", ValueError, "each class and tenant separately"),
-        *((form, ValueError, "only the rows of one tenant") for form in TABLES),
+        *((form, "each class and tenant separately") for form in WHOLE_OBJECTS),
+        *((form, "only the rows of one tenant") for form in TABLES),
     ],
 )
-def test_a_merge_of_tenants_is_named_before_the_first_write(with_tenants, tmp_path, form, error, advice):
+def test_a_merge_of_tenants_is_named_before_the_first_write(with_tenants, tmp_path, form, advice):
     dump = written([whole(1, tenant="south"), whole(2, tenant="north")], form, tmp_path)
     if form == "generator":  # it shows the merge only with its second row
         dump = iter([whole(2, tenant="north"), whole(1, tenant="south")])
 
-    with warnings.catch_warnings(action="error"), pytest.raises(error, match=advice):
+    with pytest.raises(ValueError, match=advice):
         with_tenants.load(dump, tenant="north")
 
     assert not with_tenants.client.data_object.exists(uid(1), "Book", tenant="north")
@@ -57,13 +53,26 @@ def test_a_merge_of_classes_is_named_before_it_happens(books, form):
     books.create(title="text")
     dump = written([whole(1), whole(2, "Draft")], form, books.folder)
 
-    with (
-        warnings.catch_warnings(action="error"),
-        pytest.raises((WeaviateWarning, ValueError), match=r"(each|one) class"),
-    ):
+    with pytest.raises(ValueError, match=r"(each|one) class"):
         books.load(dump)
 
     assert uid(2) not in books.objects()
+
+
+def test_objects_of_two_tenants_are_merged_as_the_refusal_says(with_tenants):
+    with pytest.raises(ValueError, match='To merge them, remove their key "tenant"'):
+        with_tenants.load([whole(1, tenant="north"), whole(2, tenant="south")], tenant="north")
+
+    assert with_tenants.load([whole(1), whole(2)], tenant="north").stored == 2
+
+
+def test_objects_of_two_classes_are_merged_as_the_refusal_says(books):
+    with pytest.raises(ValueError, match='To merge them, give them all the same "class"'):
+        books.load([whole(1), whole(2, "Draft")])
+
+    books.load([whole(1), whole(2)])
+
+    assert books.column("title") == ["Volume 1", "Volume 2"]
 
 
 @pytest.mark.parametrize("form", WHOLE_OBJECTS)

@@ -29,7 +29,8 @@ def remote(server):
 
 
 def import_places(client, *places, **options):
-    return client.batch.import_objects([{"n": n, "place": place} for n, place in enumerate(places)], "Hut", **options)
+    rows = [{"n": n, "place": place} for n, place in enumerate(places)]
+    return client.batch.import_objects(rows, "Hut", raise_on_error=False, **options)
 
 
 def stored_places(client):

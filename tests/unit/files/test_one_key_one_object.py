@@ -1,4 +1,4 @@
-"""A key finds its object however it is spelled, or a warning comes first. A blank key is reported."""
+"""A key finds its object however it is spelled, or a warning comes first. A blank key fails, or is reported."""
 
 import asyncio
 
@@ -13,6 +13,7 @@ from weaviate.util import generate_uuid5
 
 WRITES = {
     "import": lambda batch, rows, name, key: batch.import_objects(rows, name, uuid=key),
+    "replace": lambda batch, rows, name, key: batch.import_objects(rows, name, uuid=key, if_exists="replace"),
     "skip": lambda batch, rows, name, key: batch.import_objects(rows, name, uuid=key, if_exists="skip"),
     "upsert": lambda batch, rows, name, key: batch.update_objects(name, rows, uuid=key, upsert=True),
     "update": lambda batch, rows, name, key: batch.update_objects(name, rows, uuid=key),
@@ -156,15 +157,15 @@ def test_text_keys_cost_two_requests_and_a_refused_look_up_is_reported(caplog):
         assert not {"objects", "aliases"} & set(targets)
         targets.clear()
 
-        client.batch.import_objects(rows, "Book", uuid="sku")
+        client.batch.import_objects(rows, "Book", uuid="sku", if_exists="replace")
         assert [each for each in targets if each != "nodes"] == ["Book", "objects", "aliases", "BatchObjects"]
 
         refused.append("objects")
-        assert client.batch.import_objects(rows, "Book", uuid="sku").stored == 8
+        assert client.batch.import_objects(rows, "Book", uuid="sku", if_exists="replace").stored == 8
         assert "without the permission to read" in caplog.text
 
 
-@pytest.mark.parametrize("write", ["import", "upsert"])
+@pytest.mark.parametrize("write", ["replace", "upsert"])
 @pytest.mark.parametrize(("status", "body"), [(404, b""), (405, b""), (500, b"No handler"), (200, b""), (200, b"{}")])
 def test_a_mock_needs_to_answer_no_look_up(write, status, body):
     is_mock = False
@@ -219,15 +220,40 @@ def test_without_queries_rows_cost_no_request_for_a_spelling_that_no_sampled_obj
 
 
 @pytest.mark.parametrize("form", FORMS)
-@pytest.mark.parametrize("keys", [["", "a", " ", None, "b"], [" ", IDS[0], "", None, IDS[1]]], ids=["texts", "uuids"])
-def test_rows_with_a_blank_key_are_stored_and_reported(books, form, keys, caplog):
-    result = books.load(written(rows_of(keys), form, books.folder), uuid="sku")
+@pytest.mark.parametrize(
+    ("keys", "uuid"),
+    [(["", "a", " ", None, "b"], None), ([" ", IDS[0], "", None, IDS[1]], "id")],
+    ids=["texts", "uuids"],
+)
+def test_rows_with_a_blank_id_are_stored_and_reported(books, form, keys, uuid, caplog):
+    result = books.load(written([{"id": key, "title": "new"} for key in keys], form, books.folder), uuid=uuid)
 
     expected = {key if key in IDS else generate_uuid5(key, "Book") for key in keys[1::3]}
     assert (result.stored, result.without_key, result.rows_without_key) == (5, 3, (0, 2, 3))
     assert expected <= books.objects().keys()
     assert "rows whose key is empty" in caplog.text
-    assert "can replace such a row of an earlier import" in caplog.text
+
+
+@pytest.mark.parametrize("form", FORMS)
+def test_a_blank_value_of_a_named_key_fails_its_row(books, form):
+    rows = rows_of(["", "a", " ", None, "b"])
+
+    result = books.load(written(rows, form, books.folder), uuid="sku")
+
+    assert [item.index for item in result.failed] == [0, 2, 3]
+    assert "the key sku is blank: fill it, or import this row without uuid=" in result.failed[0].reason
+    assert books.column("sku") == ["a", "b"]
+    assert books.load([rows[item.index] for item in result.failed]).stored == 3
+    assert len(books.objects()) == 5
+
+
+def test_a_blank_id_does_not_replace_the_unrelated_object_of_an_earlier_import(books):
+    books.load([{"id": "a", "title": "Eels"}, {"id": "", "title": "Tides"}])
+
+    with pytest.raises(ValueError, match="but another title"):
+        books.load([{"id": "b", "title": "Rays"}, {"id": "", "title": "Bread"}])
+
+    assert books.column("title") == ["Eels", "Tides"]
 
 
 @pytest.mark.parametrize(
@@ -236,7 +262,6 @@ def test_rows_with_a_blank_key_are_stored_and_reported(books, form, keys, caplog
         ([{"title": "a"}, {"id": IDS[0]}], None),
         ([{"id": float("nan")}, {"id": IDS[0]}], None),
         ([{"title": "a"}, {"key": IDS[0]}], lambda row: row.get("key")),
-        (("a.csv", "pages,title\nNA,a\n7,b\n"), "pages"),
         (("a.csv", f"id,title\n\\N,a\n{IDS[0]},b\n"), None),
     ],
 )
@@ -248,13 +273,21 @@ def test_other_forms_of_a_missing_key(books, rows, uuid):
     assert (result.stored, result.rows_without_key) == (2, (0,))
 
 
-def test_each_run_adds_another_object_for_the_key_none(books):
+def test_a_null_text_in_a_named_key_of_numbers_is_blank(books):
+    books.create(pages="int")
+
+    result = books.load(books.file("a.csv", "pages,title\nNA,a\n7,b\n"), uuid="pages")
+
+    assert ([item.line for item in result.failed], books.column("title")) == ([2], ["b"])
+
+
+def test_no_run_adds_an_object_for_the_key_none(books):
     rows = [{"sku": "a", "title": "Eels"}, {"sku": None, "title": "Reefs"}]
 
     books.load(rows, uuid="sku")
     books.load(rows, uuid="sku")
 
-    assert sorted(item["properties"]["title"] for item in books.objects().values()) == ["Eels", "Reefs", "Reefs"]
+    assert sorted(item["properties"]["title"] for item in books.objects().values()) == ["Eels"]
 
 
 def test_an_update_applies_all_rows_with_the_same_key_in_order(books):
@@ -270,12 +303,13 @@ def test_rows_without_any_key_are_not_reported(books, caplog):
     assert (books.load([{"title": "a"}]).without_key, caplog.text) == (0, "")
 
 
-def test_a_row_keeps_the_uuid_that_a_release_derived_from_its_empty_key(books):
+def test_a_row_with_an_empty_key_leaves_the_object_that_a_release_stored_for_one(books):
     uuid = books.client.data_object.create({"sku": "", "title": "old"}, "Book", generate_uuid5("", "Book"))
 
     books.load(rows_of(["", "a"]), uuid="sku")
 
     assert books.objects().keys() == {uuid, generate_uuid5("a", "Book")}
+    assert books.column("title") == ["new", "old"]
 
 
 @pytest.mark.filterwarnings("ignore:.* were not")
@@ -292,8 +326,7 @@ def test_a_call_that_needs_keys_fails_a_blank_one_also_in_the_first_row(books, w
 
 
 @pytest.mark.parametrize("form", ["dicts", "generator", "pandas", "parquet", "jsonl"])
-@pytest.mark.parametrize("uuid", [None, "id"])
-@pytest.mark.parametrize("key", ["a", IDS[0]])
+@pytest.mark.parametrize(("uuid", "key"), [(None, "a"), (None, IDS[0]), ("id", IDS[0])])
 def test_rows_whose_key_is_an_empty_string_have_the_same_uuids_in_every_run(books, form, uuid, key):
     rows = [{"id": each, "title": title} for each, title in [(key, "A"), ("", "B"), ("", "B"), (" ", "C")]]
     books.load(written(rows, form, books.folder), uuid=uuid)
@@ -305,15 +338,15 @@ def test_rows_whose_key_is_an_empty_string_have_the_same_uuids_in_every_run(book
     assert books.column("title") == ["A", "B", "B", "C"]
 
 
-@pytest.mark.parametrize("write", WRITES)
-def test_an_empty_string_among_other_keys_finds_its_object(books, write):
-    books.load(rows_of(["a", ""], "old"), uuid="sku")
+@pytest.mark.parametrize("write", ["upsert", "update"])
+def test_an_update_finds_the_object_that_a_release_stored_for_an_empty_key(books, write):
+    for row in rows_of(["a", ""], "old"):
+        books.client.data_object.create(row, "Book", generate_uuid5(row["sku"], "Book"))
 
     WRITES[write](books.client.batch, rows_of([""]), "Book", "sku")
 
     titles = {uuid: item["properties"]["title"] for uuid, item in books.objects().items()}
-    title = "old" if write == "skip" else "new"
-    assert titles == {generate_uuid5("a", "Book"): "old", generate_uuid5("", "Book"): title}
+    assert titles == {generate_uuid5("a", "Book"): "old", generate_uuid5("", "Book"): "new"}
 
 
 def test_an_empty_string_among_uuids_does_not_replace_the_new_object_of_an_earlier_import(books):

@@ -216,7 +216,7 @@ def test_an_id_that_is_missing_after_uuids(client, tmp_path):
     (tmp_path / "a.csv").write_text(f"id,title\n{ID},Waves\n7,Salt\n,Foam\n")
 
     with pytest.warns(UserWarning, match="line 3: id is '7', expected a uuid, as in the first row"):
-        result = client.batch.import_objects(tmp_path / "a.csv", "Book")
+        result = client.batch.import_objects(tmp_path / "a.csv", "Book", raise_on_error=False)
 
     assert result.stored == 2
     assert client.data_object.get_by_id(ID, class_name="Book")["properties"] == {"title": "Waves"}
@@ -384,7 +384,7 @@ def test_a_bad_value_fails_its_row_alone(client, tmp_path, row, reason):
     (tmp_path / "a.csv").write_text(f"title,printedAt,pages,topics\n{row}\nWaves,2024-03-25,5,[]\n")
 
     with pytest.warns(UserWarning, match=f"line 2: .*{reason}"):
-        result = client.batch.import_objects(tmp_path / "a.csv", "Book")
+        result = client.batch.import_objects(tmp_path / "a.csv", "Book", raise_on_error=False)
 
     assert result.stored == (0 if "quote" in reason else 1)
 

@@ -15,6 +15,6 @@ def test_no_row_is_lost_after_a_batch_of_invalid_rows():
         client.schema.create_class({"class": "Book", "properties": typed(pages="int")})
 
         with pytest.warns(WeaviateWarning, match="1 of 3 objects were not stored"):
-            client.batch.import_objects(pa.Table.from_batches(batches), "Book")
+            client.batch.import_objects(pa.Table.from_batches(batches), "Book", raise_on_error=False)
 
         assert sorted(item["properties"]["pages"] for item in client.data_object.iterate("Book")) == [1, 2]

@@ -195,7 +195,9 @@ def test_errors_list_only_the_fields_of_a_model_with_a_set(client):
     with pytest.raises(ValueError, match=r"no column 'name', they have names$"):
         client.batch.import_objects(rows, "Place", uuid="content", columns=["name"])
     with pytest.warns(UserWarning, match=r"not among the columns: names\. See"):
-        client.batch.import_objects(rows, "Place", uuid="content", vector=weaviate.Embed(list, "name"))
+        client.batch.import_objects(
+            rows, "Place", uuid="content", vector=weaviate.Embed(list, "name"), raise_on_error=False
+        )
 
 
 def test_a_model_with_a_set_is_also_found_if_its_int_has_become_a_float(client):

@@ -75,7 +75,7 @@ def test_a_typed_class_with_a_property_for_the_id_stores_it(books):
     books.client.batch.import_objects(ROWS, book, uuid="id")
     assert books.column("sourceId") == [1, 2]
 
-    books.client.batch.import_objects(ROWS, book, uuid="id", rename={"id": "number"})
+    books.client.batch.import_objects(ROWS, book, uuid="id", rename={"id": "number"}, if_exists="replace")
     assert books.column("number") == [1, 2]
 
 

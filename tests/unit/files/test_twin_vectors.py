@@ -60,7 +60,7 @@ def test_a_changed_text_is_embedded_again(faq, write, edit, caplog):
     WRITES[write](faq.client, EDITS[edit](faq))
 
     assert vectors(faq) == [pytest.approx(bread)] * 2
-    assert "embedded again" in caplog.text
+    assert caplog.text == ""
 
 
 def test_an_update_ignores_the_twin_in_the_result_of_a_query(faq):

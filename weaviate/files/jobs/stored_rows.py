@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import has_several_shards, properties_by_name, reference_targets
 from weaviate._core.error_causes import Cause, cause_of
+from weaviate._core.objects import vectors_of
 from weaviate._core.uuids import PackedUuids
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write import marks, rules
@@ -118,7 +119,7 @@ class StoredRows:
             self._deadline = time.monotonic() + _WAITING_SECONDS
         self._held.append(read)
         self._rows += len(read.entries)
-        if source.is_file or source.count is None or source.count > SURVEYED_ROWS:  # a short list is in memory anyway
+        if source.is_file or source.is_stream or source.is_cut:  # other rows are in memory anyway
             self._bytes += size_of(read.part.rows) if read.part.size is None else read.part.size
         # The next typed object may refer to a held one, which has no uuid yet.
         has_target = isinstance(source, ObjectSource) and any(map(source.may_be_target, read.part.items))
@@ -236,6 +237,8 @@ def _seems_harmful(target: Target, row: ImportedRow, found: Found) -> Flow[bool]
     stored = found.objects.get(row.uuid or "")
     if stored is None:
         return False
+    if row.marks == marks.PARTIAL and not (stored.get("properties") or vectors_of(stored)):
+        return False  # the usual case, for speed: the object has none of the values in doubt
     row.stored = [stored]
     try:
         yield from rules.check(target, row)

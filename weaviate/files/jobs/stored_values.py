@@ -1,4 +1,4 @@
-"""Reads some values of many stored objects, by one query. The reader of exports can take a request for each object."""
+"""Reads some values of many stored objects, by one query. A list of the REST API can take a request for each."""
 
 from __future__ import annotations
 
@@ -8,21 +8,27 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from weaviate._core.definitions import ABOUT, data_type_of, is_reference, omit, properties_by_name
 from weaviate._core.objects import without_nulls
 from weaviate._query.all_properties import SUBFIELDS
-from weaviate._query.conditions import by_uuids
 from weaviate._query.stages import QueryApi
-from weaviate.data.object_reader import ObjectReader
-from weaviate.exceptions import WeaviateBaseError, WeaviateGraphQLError
+from weaviate._server.objects import Pager
+from weaviate.connect.message_api import RefusedCall
+from weaviate.data.arrow_columns import ArrowColumns
+from weaviate.data.object_messages import search_objects
+from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.jobs.uuid_look_up import is_unanswerable
 from weaviate.gql.get import GetQuery
+from weaviate.search.filters import uuid_filter
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
 
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
+    from weaviate.connect.protobuf import messages
     from weaviate.files.jobs.uuid_look_up import UuidLookUp
     from weaviate.files.plan.row_reader import Destination
     from weaviate.types import JsonObject
+
+_PAGE_SIZE = 500
 
 
 class Found(NamedTuple):
@@ -61,49 +67,52 @@ class StoredValues:
         except WeaviateBaseError as error:
             if not is_unanswerable(error):
                 raise
-            found = yield from self._list(uuids)  # GraphQL needs more permissions
-        rest = [uuid for uuid in uuids if uuid not in found.objects]
+            found = yield from self._list(uuids)
+        rest = [uuid for uuid in uuids if uuid not in found.objects and uuid not in found.unclear]
         overlooked = yield from self._look_up.overlooked(self._destination, rest)
         return Found(found.objects, found.unclear | overlooked)
 
     def _query(self, uuids: Sequence[str]) -> Flow[Found]:
         destination = self._destination
+        level = self._look_up.level_for(destination)
+        if not level and (objects := (yield from self._search(uuids))) is not None:
+            return Found({item["id"]: item for item in objects}, set())
         query = _ExactQuery(destination.class_name, self._properties)
         query.with_additional(["id", *(f"vectors{{{name}}}" if name else "vector" for name in self._vectors)])
-        query.with_where(by_uuids(uuids)).with_limit(len(uuids))
-        if destination.tenant is not None:
-            query.with_tenant(destination.tenant)
-        if level := self._look_up.level_for(destination):
+        if level:
             query.with_additional("isConsistent").with_consistency_level(level)
-        answer = yield from QueryApi(self._connection).execute(query)
-        if answer.get("errors") or not answer.get("data"):
-            raise WeaviateGraphQLError(answer.get("errors") or [{"message": "no data"}], answer.get("data"))
-        (rows,) = answer["data"]["Get"].values()
+        rows = yield from QueryApi(self._connection).with_uuids(query, destination.tenant, uuids)
         phones = [name for name, item in self._properties.items() if data_type_of(item) == "phoneNumber"]
-        objects: dict[str, JsonObject] = {}
-        for row in rows:
-            item = row[ABOUT]
-            item["properties"] = without_nulls(omit(row, ABOUT), phones)
-            objects[item["id"].lower()] = item
-        return Found(objects, {uuid for uuid, item in objects.items() if item.get("isConsistent") is False})
+        found = {
+            row[ABOUT]["id"].lower(): row[ABOUT] | {"properties": without_nulls(omit(row, ABOUT), phones)}
+            for row in rows
+        }
+        return Found(found, {uuid for uuid, item in found.items() if item.get("isConsistent") is False})
+
+    def _search(self, uuids: Sequence[str]) -> Flow[list[JsonObject] | None]:
+        """Read by a message, which takes a fraction of the CPU of a query. Return None if a query must do it."""
+        name = self._definition["class"]
+        which: messages.SearchRequest = {
+            "collection": name,
+            "tenant": self._destination.tenant or "",
+            "filters": uuid_filter(uuids),
+            "limit": len(uuids),
+        }
+        columns = ArrowColumns(list(self._properties.values()), self._vectors)
+        try:
+            _, objects = yield from search_objects(self._connection.apis, name, columns, which)
+        except RefusedCall:  # the query reports the cause
+            return None
+        return objects
 
     def _list(self, uuids: Sequence[str]) -> Flow[Found]:
-        reader = ObjectReader(
-            self._connection,
-            self._destination.class_name,
-            where=by_uuids(uuids),
-            exact=False,
-            tenant=self._destination.tenant,
-            consistency_level=self._look_up.level_for(self._destination),
-            batch_size=len(uuids),
-            properties=list(self._properties),
-            vectors=self._vectors or False,
-        )
-        reader.use_class(self._definition)
-        objects: dict[str, JsonObject] = {}
-        while page := (yield from reader.next_page()):
-            objects |= {item["id"]: item for item in page}
-        return Found(objects, set())
+        """Read by the REST API, which needs fewer permissions than GraphQL. Its lists come from one replica."""
+        destination = self._destination
+        if self._look_up.level_for(destination):
+            return Found({}, set(uuids))
+        pager = Pager(destination.class_name, destination.tenant, _PAGE_SIZE, vectors=self._look_up.listed_vectors)
+        listed = yield from pager.listed(sorted(set(uuids)), "vector" if self._vectors else None)
+        return Found({item["id"]: item for item in listed}, set())
 
 
 class _ExactQuery(GetQuery[Any]):

@@ -1,0 +1,128 @@
+"""A column `id` replaces no other record unless the call names it, and a stored object is not imported a second time."""
+
+import re
+from itertools import islice
+from uuid import uuid4
+
+import pytest
+
+from tests.support.definitions import stored, typed, uid
+from tests.support.expiring_classes import typed as typed_class
+from tests.unit.files.inputs import ARROW_FORMS, FORMS, written
+from weaviate.util import generate_uuid5
+
+BLOG = [{"id": 1, "title": "Kelp"}, {"id": 2, "title": "Tides"}]
+WIKI = [{"id": 3, "title": "Krill"}, {"id": 2, "title": "Eels"}]
+OTHER_RECORD = 'the same id as the stored object .* but another title.* uuid="content".* if_exists="replace"'
+Book = typed_class({"class": "Book", "vectorizer": "none", "properties": typed(title="text")})
+
+
+@pytest.mark.parametrize("form", [*FORMS, *ARROW_FORMS, "dataclass", "pydantic"])
+@pytest.mark.parametrize(
+    ("way_out", "titles"),
+    [({"uuid": "content"}, ["Eels", "Kelp", "Krill", "Tides"]), ({"if_exists": "replace"}, ["Eels", "Kelp", "Krill"])],
+)
+def test_a_second_source_that_counts_from_one_is_refused(books, form, way_out, titles):
+    books.load(written(BLOG, form, books.folder))
+
+    with pytest.raises(ValueError, match=OTHER_RECORD):
+        books.load(written(WIKI, form, books.folder))
+    assert books.column("title") == ["Kelp", "Tides"]
+
+    books.load(written(WIKI, form, books.folder), **way_out)
+    assert books.column("title") == titles
+
+
+@pytest.mark.parametrize("form", [*FORMS, *ARROW_FORMS])
+def test_the_same_source_can_be_imported_again_also_with_a_new_column(books, form):
+    rows = [*BLOG, {"id": 2, "title": "Rays"}]
+    for source in rows, rows, [row | {"pages": 7} for row in rows]:
+        books.load(written(source, form, books.folder))
+
+    assert (books.column("title"), books.column("pages")) == (["Kelp", "Rays", "Tides"], [7] * 3)
+
+
+def test_a_named_key_replaces_the_objects_of_the_unnamed_one(books):
+    books.load(BLOG)
+
+    books.load(WIKI, uuid="id")
+
+    assert books.objects()[generate_uuid5(2, "Book")]["properties"]["title"] == "Eels"
+    assert len(books.objects()) == 3
+
+
+def with_a_late_collision():
+    return [{"id": number, "title": f"Part {number}"} for number in range(1300, 1, -1)]
+
+
+@pytest.mark.parametrize("form", ["dicts", "pandas", "csv"])
+def test_a_long_source_is_checked_before_its_first_write(either_client, tmp_path, form):
+    either_client.batch.import_objects(BLOG, "Book")
+
+    with pytest.raises(ValueError, match=r"--if-exists replace\)$"):
+        either_client.batch.import_objects(written(with_a_late_collision(), form, tmp_path), "Book")
+
+    assert len(stored(either_client, "Book")) == len(BLOG)
+
+
+def test_the_refusal_of_a_stream_says_which_rows_to_leave_out(books):
+    books.load(BLOG)
+    rows = with_a_late_collision()
+
+    with pytest.raises(ValueError, match=OTHER_RECORD) as raised:
+        books.load(iter(rows))
+    sent = int(re.search(r"leave out the first ([\d,]+) rows", str(raised.value))[1].replace(",", ""))
+    books.load(islice(rows, sent, None), uuid="content")
+
+    assert books.column("title") == sorted(row["title"] for row in BLOG + rows)
+
+
+def test_a_generator_that_reuses_its_row_is_compared_as_each_row_was(books):
+    def rows():
+        row = {"tags": []}
+        for number in range(3):
+            row["id"] = number
+            row["tags"][:] = [f"tag {number}"]
+            yield row
+
+    for _ in range(2):
+        books.load(rows())
+
+    assert books.column("tags") == [["tag 0"], ["tag 1"], ["tag 2"]]
+
+
+# Copies
+
+
+@pytest.mark.parametrize("if_exists", [None, "replace"])
+@pytest.mark.parametrize(("way_out", "count"), [("uuid", 1), ("content", 2)])
+@pytest.mark.parametrize("form", ["dicts", "generator", "pandas", "csv"])
+def test_a_dump_with_a_column_uuid_is_not_stored_a_second_time(books, form, way_out, count, if_exists):
+    books.load([{"id": uid(1), "title": "Tides"}])
+    dump = [{"uuid": uid(1), "title": "Tides"}]
+
+    with pytest.raises(ValueError, match=f'would be stored again under a new uuid.* pass uuid="{way_out}"'):
+        books.load(written(dump, form, books.folder), if_exists=if_exists)
+    books.load(written(dump, form, books.folder), uuid=way_out, if_exists=if_exists)
+
+    assert books.column("title") == ["Tides"] * count
+
+
+@pytest.mark.parametrize(("way_out", "count"), [("lambda item: item.uuid", 1), ("lambda _: uuid4()", 2)])
+def test_a_typed_object_that_was_read_is_not_stored_a_second_time(books, way_out, count):
+    books.client.data_object.create(Book(title="Tides"), vector=[1, 2])
+    read = list(books.client.data_object.iterate(Book))
+
+    with pytest.raises(ValueError, match=re.escape(f"pass uuid={way_out}")):
+        books.load(read)
+    books.load(read, uuid=eval(way_out, {"uuid4": uuid4}))
+
+    assert books.column("title") == ["Tides"] * count
+    assert [1, 2] in stored(books.client, "Book", "vector").values()
+
+
+def test_a_column_with_the_uuids_of_something_else_is_a_property(books):
+    for number in 1, 2:
+        books.load([{"uuid": uid(number), "title": "Tides"}])
+
+    assert books.column("uuid") == [uid(1), uid(2)]
