@@ -4,6 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
+import weaviate
 from tests.support.definitions import declare, prop, stored, typed, uid
 from tests.support.expiring_classes import NO_CLEAN_UP, create, store, uuid_of
 from weaviate.connect.http import HttpTransport
@@ -78,14 +79,14 @@ def test_an_import_by_an_alias_is_refused_too(client, name):
 
 
 @pytest.mark.only("1.39")
-def test_an_expired_object_has_nothing_to_lose(connect, url_with):
-    client = connect(url=url_with(NO_CLEAN_UP))
-    memory = create(client)
-    store(client, memory, [1, 2], expired=[1])
+def test_an_expired_object_has_nothing_to_lose(url_with):
+    with weaviate.Client(url_with(NO_CLEAN_UP)) as client:
+        memory = create(client)
+        store(client, memory, [1, 2], expired=[1])
 
-    client.batch.import_objects([{"id": str(uuid_of(1)), "n": 7}], memory)
-    with pytest.raises(ValueError, match="a row would erase"):
-        client.batch.import_objects([{"id": str(uuid_of(2)), "n": 7}], memory)
+        client.batch.import_objects([{"id": str(uuid_of(1)), "n": 7}], memory)
+        with pytest.raises(ValueError, match="a row would erase"):
+            client.batch.import_objects([{"id": str(uuid_of(2)), "n": 7}], memory)
 
 
 @pytest.mark.only("1.39")

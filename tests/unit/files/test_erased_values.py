@@ -9,11 +9,13 @@ import pandas as pd
 import pytest
 
 import weaviate
+from tests.support.cluster import CLASS, ClusterNode
 from tests.support.definitions import stored, typed, uid
-from tests.support.stand_ins import DisguisedLocalMode, answer, disguised
+from tests.support.stand_ins import URL, DisguisedLocalMode, answer, disguised
 from tests.unit.files.inputs import ARROW_FORMS, FORMS, written
 from weaviate.cli.command_line import main
-from weaviate.local import HashingVectorizer
+from weaviate.local import HashingVectorizer, LocalTransport
+from weaviate.util import generate_uuid5
 
 BOOK = {"class": "Book", "vectorizer": "none", "properties": typed(title="text", pages="int")}
 OWN_VECTOR = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
@@ -347,6 +349,19 @@ def test_a_key_that_can_not_read_must_say_that_it_replaces(client, server, hidde
             writer.batch.import_objects(ROWS, "Book")
         assert writer.batch.import_objects(ROWS, "Book", if_exists="replace").stored == len(ROWS)
         assert writer.batch.import_objects([{"title": "Without a key"}], "Book").stored == 1
+
+
+@pytest.mark.parametrize("key", [None, "title"])
+def test_an_object_that_one_replica_has_missed_is_not_erased(key):
+    node = ClusterNode(LocalTransport())
+    uuid = generate_uuid5("Tides", CLASS) if key else uid(1)
+    for replica in node.own, node.majority:
+        replica.ask("POST", "/schema", BOOK | {"class": CLASS, "replicationConfig": {"factor": 3}})
+    node.majority.put(uuid, {"title": "Tides", "pages": 7}, None)
+    row = {"title": "Tides"} if key else {"id": uuid, "title": "Tides"}
+
+    with weaviate.Client(URL, transport=node) as client, refused("pages"):
+        client.batch.import_objects([row], CLASS, uuid=key)
 
 
 # Dicts that were read
