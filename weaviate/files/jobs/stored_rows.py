@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import has_several_shards, properties_by_name, reference_targets
 from weaviate._core.error_causes import Cause, cause_of
+from weaviate._core.objects import vectors_of
 from weaviate._core.uuids import PackedUuids
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write import marks, rules
@@ -129,7 +130,7 @@ class StoredRows:
             self._deadline = time.monotonic() + (_REUSE_SECONDS if self._may_reuse(read) else _WAITING_SECONDS)
         self._held.append(read)
         self._rows += len(read.entries)
-        if source.is_file or source.count is None or source.count > SURVEYED_ROWS:  # a short list is in memory anyway
+        if source.is_file or source.is_stream or source.is_cut:  # other rows are in memory anyway
             self._bytes += size_of(read.part.rows) if read.part.size is None else read.part.size
         # The next typed object may refer to a held one, which has no uuid yet.
         has_target = isinstance(source, ObjectSource) and any(map(source.may_be_target, read.part.items))
@@ -232,15 +233,10 @@ class StoredRows:
             raise unreadable(main.class_name, str(error)) from error
 
     def _read_whole(self) -> Flow[Found]:
-        from weaviate.files.jobs.stored_values import Found
-        from weaviate.files.jobs.whole_objects import WholeObjects
+        from weaviate.files.jobs.whole_objects import read_whole_objects
 
-        planner = self._planner
         uuids = {uuid for read in self._held for values, uuid, _ in read.entries if values.__class__ is dict}
-        if not uuids:
-            return Found({}, set())
-        objects = WholeObjects(planner.connection, planner.look_up, planner.main)
-        return (yield from objects.read(sorted(uuids), {row.uuid or "" for row in self._doubtful}))
+        return read_whole_objects(self._planner, uuids, {row.uuid or "" for row in self._doubtful})
 
     def _properties_in_doubt(self) -> set[str]:
         names = set[str]().union(*(row.lacking_properties for row in self._doubtful))
@@ -263,6 +259,8 @@ def _seems_harmful(target: Target, row: ImportedRow, found: Found) -> Flow[bool]
     stored = found.objects.get(row.uuid or "")
     if stored is None:
         return False
+    if row.marks == marks.PARTIAL and not (stored.get("properties") or vectors_of(stored)):
+        return False  # the usual case, for speed: the object has none of the values in doubt
     row.stored = [stored]
     try:
         yield from rules.check(target, row)
