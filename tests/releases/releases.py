@@ -9,6 +9,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
 HERE = Path(__file__).parent
+FORMATS = HERE / "formats"
+"""A sample of each stored format. `write_formats.py` says which commit wrote it."""
 RELEASES = sorted(HERE.glob("[0-9]*.*.*"), key=lambda folder: [int(part) for part in folder.name.split(".")])
 LAST = RELEASES[-1]
 """The only release whose programs must keep working. The folders of the others have only stored data."""

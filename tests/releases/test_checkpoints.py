@@ -1,19 +1,16 @@
 """A migration that the code of a released version began is finished, wherever that was interrupted."""
 
-import io
 import json
-import os
 import shutil
-import subprocess
-import sys
-import zipfile
+import tarfile
 from contextlib import closing, suppress
 from itertools import count
-from pathlib import Path
 
 import pytest
 
 import weaviate
+from tests.releases.releases import FORMATS
+from tests.releases.write_formats import run_release
 from tests.server.text_model import MODULE, serving_model, vector_of
 from tests.support.definitions import ONE, THREE, TWO
 from tests.support.indexes import assert_searchable
@@ -26,129 +23,29 @@ from weaviate.schema import Schema
 
 pytestmark = pytest.mark.tools
 
-COMMITS = {
-    "0.3.0": "ea5e825",
-    "0.4.0": "265f0a5",
-    "0.6.0": "9b1c168",
-    "0.7.0": "1ee997f2",
-    "0.8.0": "d6c31c67",
-    "0.9.0": "8a7eadad",
-    "0.12.0": "abbe0837",
-    "0.13.0": "eb8e7979",
-    "0.17.0": "b4ee40ab",
-    "0.18.0": "7c3cfc4c",
-    "0.19.0": "97ec2826",
-}
-SCENES = [("new alias", ""), ("moved alias", "a"), ("refill", "a"), ("alias to class", "")]
-PROGRAM = """
-import json, sys
-from itertools import count
-from tests.unit.migration import test_interruptions as old
-
-assert old.weaviate.__version__ == sys.argv[1]
-scenes = sys.modules[old.Scene.__module__]
-transport = scenes.LocalTransport
-for way, tenant in json.loads(sys.argv[3]):
-    for number in count(1, int(sys.argv[2])):
-        scenes.LocalTransport = lambda: transport(f"{way},{tenant},{number:02}.db")
-        scene = old.Scene(way, tenant or None)
-        old.crash_from(scene, number)
-        with scene.lock:
-            scene.server.close()
-        if scene.writes < number:
-            break
-"""
-KEEPING = """
-from functools import partialmethod
-
-old.Scene.apply = partialmethod(old.Scene.apply, keep_old=True)
-"""
-
-
-def unpack_release(version, folder):
-    paths = ["weaviate", "generated", "tests", ":!tests/releases"]
-    command = ["git", "archive", "--format=zip", "-0", COMMITS[version], *paths]
-    archive = subprocess.run(command, cwd=Path(__file__).parents[2], capture_output=True, check=False)
-    if archive.returncode:
-        pytest.skip(f"this clone lacks the commit of version {version}")
-    zipfile.ZipFile(io.BytesIO(archive.stdout)).extractall(folder)
-
 
 @pytest.fixture(scope="module")
-def run_release(tmp_path_factory):
-    """Return a function that runs a program in a folder, with the code of a release. That code is compiled once."""
-    if not hasattr(os, "register_at_fork"):
-        pytest.skip("version 0.3.0 can't open files on Windows")
-    unpacked = tmp_path_factory.mktemp("releases")
+def sample(tmp_path_factory):
+    """Return a function that unpacks the local files which a release has left at the moments of its migrations."""
 
-    def run_release(folder, version, program, *arguments):
-        code = unpacked / version
-        if not code.exists():
-            unpack_release(version, code)
-        path = os.pathsep.join([str(code), str(code / "generated")])
-        command = [sys.executable, "-c", program, version, *arguments]
-        subprocess.run(command, cwd=folder, env=os.environ | {"PYTHONPATH": path}, check=True)
-
-    return run_release
-
-
-@pytest.fixture(scope="module")
-def interrupt(run_release, tmp_path_factory):
-    """Return a function that fills a folder with a local file for every write, or every few, of each migration."""
-
-    def interrupt(version, step, scenes=SCENES, program=PROGRAM):
+    def unpack(name):
         folder = tmp_path_factory.mktemp("checkpoints")
-        run_release(folder, version, program, str(step), json.dumps(scenes))
+        with tarfile.open(FORMATS / "checkpoints" / f"{name}.tar.xz") as packed:
+            packed.extractall(folder, filter="data")
         return folder
 
-    return interrupt
+    return unpack
 
 
 @pytest.fixture(scope="module")
-def interrupted(interrupt):
+def interrupted(sample):
     """The files of version 0.3.0, whose checkpoints have format 1."""
-    return interrupt("0.3.0", 1)
+    return sample("0.3.0")
 
 
 @pytest.fixture(scope="module")
-def in_format_2(interrupt):
-    return interrupt("0.4.0", 3)
-
-
-@pytest.fixture(scope="module")
-def of_0_7_0(interrupt):
-    return interrupt("0.7.0", 1)
-
-
-@pytest.fixture(scope="module")
-def of_0_8_0(interrupt):
-    return interrupt("0.8.0", 1)
-
-
-@pytest.fixture(scope="module")
-def of_0_9_0(interrupt):
-    return interrupt("0.9.0", 1)
-
-
-@pytest.fixture(scope="module")
-def of_0_13_0(interrupt):
-    return interrupt("0.13.0", 3)
-
-
-@pytest.fixture(scope="module")
-def of_0_17_0(interrupt):
-    """The files of the last version whose refills have no tally."""
-    return interrupt("0.17.0", 2)
-
-
-@pytest.fixture(scope="module")
-def of_0_18_0(interrupt):
-    return interrupt("0.18.0", 2)
-
-
-@pytest.fixture(scope="module")
-def of_0_19_0(interrupt):
-    return interrupt("0.19.0", 2)
+def in_format_2(sample):
+    return sample("0.4.0")
 
 
 def opened(file, folder):
@@ -161,21 +58,22 @@ def objects(client, name="Article", tenant=None):
 
 
 @pytest.mark.parametrize(
-    ("fixture", "least"),
+    ("release", "least"),
     [
-        pytest.param("interrupted", 50, marks=pytest.mark.each_commit),
-        pytest.param("in_format_2", 25, marks=pytest.mark.each_commit),
-        ("of_0_7_0", 50),
-        ("of_0_8_0", 50),
-        ("of_0_9_0", 50),
-        ("of_0_13_0", 25),
-        ("of_0_17_0", 35),
-        ("of_0_18_0", 35),
-        pytest.param("of_0_19_0", 35, marks=pytest.mark.each_commit),
+        pytest.param("0.3.0", 50, marks=pytest.mark.each_commit),
+        pytest.param("0.4.0", 25, marks=pytest.mark.each_commit),
+        ("0.7.0", 50),
+        ("0.8.0", 50),
+        ("0.9.0", 50),
+        ("0.13.0", 25),
+        ("0.17.0", 35),  # the last version whose refills have no tally
+        ("0.18.0", 35),
+        ("0.19.0", 35),
+        pytest.param("0.23.0", 35, marks=pytest.mark.each_commit),
     ],
 )
-def test_every_checkpoint_continues(fixture, least, request, tmp_path):
-    files = sorted(request.getfixturevalue(fixture).glob("*.db"))
+def test_every_checkpoint_continues(release, least, sample, tmp_path):
+    files = sorted(sample(release).glob("*.db"))
     assert len(files) > least
     for file in files:
         way, tenant, _ = file.stem.split(",")
@@ -210,9 +108,8 @@ def finish_with_kept_class(file):
 
 
 @pytest.mark.parametrize("tenant", ["", "a"])
-def test_a_run_of_0_19_0_with_keep_old_is_finished_after_the_wait(tenant, interrupt):
-    program = PROGRAM.replace("transport = ", KEEPING + "transport = ", 1)
-    files = sorted(interrupt("0.19.0", 1, [("moved alias", tenant)], program).glob("*.db"))
+def test_a_run_of_0_19_0_with_keep_old_is_finished_after_the_wait(tenant, sample):
+    files = sorted(sample("0.19.0-keep-old").glob(f"moved alias,{tenant},*.db"))
 
     waits = [seconds for seconds in map(finish_with_kept_class, files) if seconds is not None]
 
@@ -286,20 +183,10 @@ def test_a_class_that_replaced_a_refill_of_0_4_0_keeps_its_writes_and_gets_the_o
         assert class_names(client) == ["Article"]
 
 
-def test_a_run_of_0_6_0_that_guessed_the_new_name_of_a_vector_is_finished(run_release, tmp_path):
+def test_a_run_of_0_6_0_that_guessed_the_new_name_of_a_vector_is_finished(sample):
     wanted = {"class": "Article", "vectorConfig": {"content": {"vectorizer": {"none": {}}}}}
-    program = f"""
-import sys, weaviate
 
-assert weaviate.__version__ == sys.argv[1]
-with weaviate.Client(path="begun.db") as client:
-    client.schema.create_class({{"class": "Article", "vectorizer": "none"}})
-    client.data_object.create({{}}, "Article", {ONE!r}, [7])
-    client.schema.apply({wanted}, switch=False)
-"""
-    run_release(tmp_path, "0.6.0", program)
-
-    with weaviate.Client(path=tmp_path / "begun.db") as client:
+    with weaviate.Client(path=sample("0.6.0-vector") / "begun.db") as client:
         assert "continue the unfinished copy" in str(client.schema.apply(wanted))
 
         (item,) = client.data_object.iterate("Article", include=["vector"])
@@ -310,22 +197,25 @@ STUCK_PROGRAM = """
 import json, sys, pytest, weaviate
 from weaviate._server import patience
 
-assert weaviate.__version__ == sys.argv[1]
 patience.LONG_WAITS = 0  # give up at once, and not after minutes
-with weaviate.Client(sys.argv[2]) as client:
+with weaviate.Client(sys.argv[1]) as client:
     with pytest.raises(weaviate.exceptions.MigrationError, match="Article is not available"):
-        client.schema.apply(json.loads(sys.argv[3]), alias=False, accept=["writers"])
+        client.schema.apply(json.loads(sys.argv[2]), alias=False, accept=["writers"])
 """
 
 
-def test_a_class_that_0_12_0_deleted_and_could_not_create_again_comes_back(server, run_release, tmp_path):
+def test_a_class_that_0_12_0_deleted_and_could_not_create_again_comes_back(server, tmp_path):
+    """That state needs a real server, so it has no sample, and the release has to run."""
     wanted = OLD | {"vectorizer": "none", "vectorConfig": {"meaning": {"vectorizer": {MODULE: {}}}}}
     with serving_model() as settings:
         url = server(NEWEST, settings).url
         with weaviate.Client(url) as client:
             client.schema.create_class(OLD)
             client.data_object.create({"words": "tides"}, "Article", ONE, [7])
-            run_release(tmp_path, "0.12.0", STUCK_PROGRAM, url, json.dumps(wanted))
+            try:
+                run_release("0.12.0", STUCK_PROGRAM, tmp_path, url, json.dumps(wanted))
+            except LookupError as error:
+                pytest.skip(str(error))
             assert class_names(client) == ["Article_migration", "Article_v2"]
 
             client.schema.apply(wanted, alias=False, accept=["writers"])
@@ -382,11 +272,9 @@ def test_a_refill_with_rq_is_finished_wherever_it_was_killed(tmp_path):
             assert (objects(client), class_names(client)) == (CONVERTED, ["Article"]), file.name
 
 
-def test_a_refill_with_rq_that_0_13_0_began_is_finished(interrupt):
-    with_rq = PROGRAM.replace("transport = ", f"scenes.OLD |= {RQ}\ntransport = ", 1)
-    folder = interrupt("0.13.0", 3, [("alias to class", "")], with_rq)
-
-    files = sorted(folder.glob("*.db"))
+@pytest.mark.parametrize("release", ["0.13.0", pytest.param("0.14.0", marks=pytest.mark.each_commit)])
+def test_a_refill_with_rq_that_a_release_began_is_finished(release, sample):
+    files = sorted(sample(f"{release}-rq").glob("*.db"))
     assert len(files) > 5
     for file in files:
         with weaviate.Client(path=file) as client:
@@ -396,6 +284,21 @@ def test_a_refill_with_rq_that_0_13_0_began_is_finished(interrupt):
             assert (objects(client), class_names(client)) == (CONVERTED, ["Article"]), file.name
             assert stored["vectorIndexConfig"]["rq"]["enabled"]
             assert not stored.get("description")
+
+
+@pytest.mark.smoke
+@pytest.mark.parametrize(
+    ("name", "moment", "number"),
+    [("0.3.0", "alias to class,,08", 1), ("0.4.0", "alias to class,,16", 2), ("0.14.0-rq", "alias to class,,16", 3)],
+)
+def test_each_format_has_a_sample_that_is_finished(name, moment, number, sample):
+    with weaviate.Client(path=sample(name) / f"{moment}.db") as client:
+        stored = client.data_object.get_by_id(CHECKPOINT_UUID, class_name="Article_migration")
+
+        client.schema.apply(WANTED, alias=False)
+
+        assert json.loads(stored["properties"]["state"]).get("format", 1) == number
+        assert (objects(client), class_names(client)) == (CONVERTED, ["Article"])
 
 
 def test_its_copy_follows_a_delete(interrupted, tmp_path):

@@ -1,0 +1,109 @@
+"""Each sample in formats/ opens, whole. `test_checkpoints.py` has the checkpoints."""
+
+import shutil
+import tarfile
+
+import pytest
+
+import weaviate
+from tests.releases import stored_books
+from tests.releases.releases import FORMATS
+from tests.releases.repeated_imports import CASES, SOURCES, class_name_of, read_record, repeat
+from tests.releases.stored_books import BOOKS, ONE, TENANTS
+from tests.releases.write_formats import SAMPLES
+from weaviate.cli.command_line import main
+
+IMPORTS = read_record(FORMATS / "imports.jsonl")
+REFUSED = {
+    "thousands": "decimal=",
+    "thousands beside euros": "decimal=",
+    "month first with dots": "date_order=",
+    "a total": "skip_footer=",
+}
+"""The sources that the last release has read by a guess, and the option that their refusal names."""
+
+
+@pytest.fixture(autouse=True)
+def in_own_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def books(client, tenant=None):
+    """Return the properties and the vector of each object, as `BOOKS` has them."""
+    found = {}
+    for item in client.data_object.iterate("Book", include=["vector"], tenant=tenant):
+        for link in item["properties"].get("sequel", ()):
+            del link["href"]
+        found[item["id"]] = item["properties"], item.get("vector")
+    return found
+
+
+def test_every_sample_is_committed():
+    assert [name for name in SAMPLES if not FORMATS.joinpath(name).exists()] == []
+
+
+def test_a_local_file_of_format_1_opens():
+    with tarfile.open(FORMATS / "local-1.tar.xz") as packed:
+        packed.extractall(filter="data")
+
+    with weaviate.Client(path="library.db") as client:
+        assert books(client) == BOOKS
+
+
+@pytest.mark.parametrize("has_class", [False, True], ids=["new class", "existing class"])
+@pytest.mark.parametrize("suffix", ["csv", "jsonl", "parquet", "xlsx"])
+def test_an_export_of_format_1_gives_its_objects(client, suffix, has_class):
+    if has_class:
+        stored_books.create_class(client)
+
+    client.batch.import_objects(FORMATS / "export-1" / f"books.{suffix}", "Book")
+
+    assert books(client) == BOOKS
+
+
+def test_an_export_of_format_1_for_spreadsheets_keeps_its_apostrophes(client):
+    stored_books.create_class(client)
+
+    client.batch.import_objects(FORMATS / "export-1" / "books-spreadsheet.csv", "Book")
+
+    assert books(client) == BOOKS | {ONE: ({"title": "'=SUM(A1)", "pages": 7}, [1.0, 0.0])}
+
+
+def test_a_backup_of_a_migration_restores_the_class_and_its_tenants():
+    shutil.copytree(FORMATS / "backup", "backup")
+
+    assert main(["schema", "apply", "backup/books.schema.json", "--yes", "--url", "library.db"]) == 0
+    with weaviate.Client(path="library.db") as client:
+        client.schema.add_class_tenants("Book", TENANTS)
+    assert main(["import", "backup/books.jsonl", "--url", "library.db"]) == 0
+
+    with weaviate.Client(path="library.db") as client:
+        assert [books(client, tenant) for tenant in TENANTS] == [BOOKS, BOOKS]
+
+
+def test_failed_rows_go_to_the_tenant_that_they_name():
+    with weaviate.Client(path="library.db") as client:
+        stored_books.create_class(client, ["carl"])
+
+    assert main(["import", str(FORMATS / "failed" / "books.jsonl"), "--url", "library.db"]) == 0
+
+    with weaviate.Client(path="library.db") as client:
+        assert books(client, "carl") == BOOKS
+
+
+def test_the_last_release_has_imported_many_sources_by_key_and_by_content():
+    both = [name for name in SOURCES if {f"{name}, by key", f"{name}, by content"} <= IMPORTS.keys()]
+
+    assert len(both) >= 50
+    assert len(set(map(class_name_of, CASES))) == len(CASES)
+
+
+@pytest.mark.parametrize("case", IMPORTS)
+def test_repeating_an_import_of_the_last_release_stores_no_object_twice(client, case):
+    outcome = repeat(client, case, IMPORTS[case])
+
+    if option := REFUSED.get(case.rpartition(", by ")[0]):
+        assert outcome.startswith("refused: ")
+        assert option in outcome
+    else:
+        assert outcome in {"same", "more rows"}
