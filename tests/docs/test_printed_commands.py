@@ -8,13 +8,13 @@ from itertools import takewhile
 import pytest
 from weaviate_codegen import cli as codegen
 
-from tests.support.pages import PAGES, UPGRADE_NOTES
+from tests.support.pages import PAGES
 from tests.support.paths import ROOT
 from weaviate import __version__
 from weaviate.cli import command_line
 
 PROGRAMS = {"weaviate": command_line, "weaviate-typed": command_line, "weaviate-codegen": codegen}
-ALL_PAGES = [*PAGES, ROOT / "CHANGELOG.md", UPGRADE_NOTES, *sorted(ROOT.glob("[!.]*/README.md"))]
+ALL_PAGES = [*PAGES, ROOT / "CHANGELOG.md", *sorted(ROOT.glob("[!.]*/README.md"))]
 
 BLOCK = re.compile(r"^ *(`{3,})(\w*)[^\n]*\n(.*?)^ *\1$", re.MULTILINE | re.DOTALL)
 COMMAND = re.compile(

@@ -78,18 +78,17 @@ def test_a_published_package_keeps_the_text_of_its_pages_and_links_to_its_site(t
         f"Source, {repository}",
         f"Issues, {repository}/issues",
         f"Changelog, {repository}/blob/{TAG}/CHANGELOG.md",
-        f"Upgrading, {repository}/blob/{TAG}/docs/development/upgrading.md",
     ]
 
 
 def test_the_upgrade_notes_are_linked_and_in_the_source_archive_and_the_wheel(tmp_path):
     metadata = build(tmp_path, ADDRESS, BUILDS["wheel from the source archive"])
 
-    assert f"Upgrading, {ADDRESS}/blob/{TAG}/docs/development/upgrading.md" in metadata.get_all("Project-URL")
+    assert f"Changelog, {ADDRESS}/blob/{TAG}/CHANGELOG.md" in metadata.get_all("Project-URL")
     with tarfile.open(next(tmp_path.glob("dist/*.tar.gz"))) as archive:
-        assert f"weaviate_typed-{__version__}/docs/development/upgrading.md" in archive.getnames()
+        assert f"weaviate_typed-{__version__}/CHANGELOG.md" in archive.getnames()
     with zipfile.ZipFile(next(tmp_path.glob("dist/*.whl"))) as wheel:
-        assert "weaviate/docs/development/upgrading.md" in wheel.namelist()
+        assert "weaviate/docs/changelog.md" in wheel.namelist()
 
 
 def test_without_an_address_the_description_is_the_readme(tmp_path):

@@ -128,7 +128,7 @@ def test_no_page_only_includes_a_file_of_the_repository(installation):
 
     assert [name for name, text in pages.items() if "```{include}" in text] == []
     assert "examples (`examples` in the repository)" in pages["index.md"]
-    assert "[upgrade notes](development/upgrading.md)" in pages["changelog.md"]
+    assert "[What stays supported](installation.md#what-stays-supported)" in pages["changelog.md"]
 
 
 def test_the_pages_about_the_official_client_keep_its_import_name(installation):

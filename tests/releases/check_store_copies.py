@@ -17,7 +17,7 @@ from shared import IDS, METADATA, TEXTS
 
 from weaviate.frameworks import haystack, langchain
 
-UPGRADE_NOTES = Path(__file__).parents[2] / "docs" / "development" / "upgrading.md"
+UPGRADE_NOTES = Path(__file__).parents[2] / "CHANGELOG.md"
 EMBEDDING = DeterministicFakeEmbedding(size=4)
 EAST = [1.0, 0.0, 0.0, 0.0]
 FILES = [{"source": "report.pdf"}, {"source": "2025/report.pdf"}]

@@ -9,8 +9,7 @@ import weaviate
 from tests.support.paths import ROOT
 from weaviate.local import HashingVectorizer, echo_generator, serve, word_reranker
 
-UPGRADE_NOTES = ROOT / "docs" / "development" / "upgrading.md"
-PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted(set(ROOT.glob("docs/**/*.md")) - {UPGRADE_NOTES})]
+PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted(ROOT.glob("docs/**/*.md"))]
 LIBRARY_SCHEMA = ROOT / "docs" / "library.schema.json"
 PASSAGES_SCHEMA = ROOT / "docs" / "passages.schema.json"
 ADDRESS = re.compile(r'":memory:"(?=.*# or "http://localhost:8080")|"http://localhost:8080"')
