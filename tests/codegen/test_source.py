@@ -95,7 +95,7 @@ def test_the_key_and_headers_are_sent(server, monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("value", "sent"), [("Bearer $MY_KEY", "Bearer secret"), ("${MY_KEY}s", "secrets"), ("pa$word$", "pa$word$")]
+    ("value", "sent"), [("Bearer $MY_KEY", "Bearer secret"), ("${MY_KEY}s", "secrets"), ("5$", "5$")]
 )
 def test_variables_in_a_header_are_read_from_the_environment(server, monkeypatch, value, sent):
     monkeypatch.setenv("MY_KEY", "secret")

@@ -169,7 +169,7 @@ def errors(checker: str, tmp_path_factory: pytest.TempPathFactory) -> dict[Case,
 @pytest.mark.each_commit
 @pytest.mark.parametrize("module", MODULES)
 def test_a_forgotten_tenant_is_reported(errors: dict[Case, str], module: str) -> None:
-    unchecked = [] if module in WITHOUT_STUB else COMBINED
+    unchecked = [] if module in WITHOUT_STUB else COMBINED + UPDATES
 
     missed = [case.code for case in cases(module) if case.group == "forgotten" and case not in errors]
 

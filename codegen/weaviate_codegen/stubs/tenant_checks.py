@@ -25,8 +25,11 @@ _KWARGS = Parameter("**rest", "Any", None, is_keyword=True)
 
 
 def needs_tenant(definitions: Sequence[Signature]) -> bool:
-    """Return True if the real overloads of a method ask for a tenant."""
-    return any(each.self_type for each in definitions)
+    """Return True if the real overloads of a method ask for a tenant, and a stub does too.
+
+    `update_objects` needs none for typed objects that were read, and a stub's checks can't tell these from other rows.
+    """
+    return any(each.self_type for each in definitions) and definitions[-1].name != "update_objects"
 
 
 def tenant_checks(definitions: Sequence[Signature], checker: Checker) -> list[Signature]:

@@ -72,21 +72,13 @@ def test_check_finds_another_distance_than_the_default_of_the_module(generate, c
     assert 'distance is "dot" in the schema, "cosine" in the module' in capsys.readouterr().out
 
 
-def test_acronyms_have_their_name_and_that_of_released_versions(generate):
+def test_acronyms_have_their_name(generate):
     generate(ODD)
 
-    error = load().Exception(self="a", url="b", h_tml_body="c", x_axis=1)
+    error = load().Exception(self="a", url="b", html_body="c", x_axis=1)
 
-    assert (error.self, error.u_rl, error.html_body) == ("a", "b", "c")
+    assert (error.self, error.url, error.html_body) == ("a", "b", "c")
     assert repr(error) == "Exception(self='a', url='b', html_body='c', x_axis=1.0)"
-
-
-def test_check_accepts_the_names_of_released_versions(generate):
-    generate(ODD)
-    text = Path("made.py").read_text().replace("    u_rl: wv.Text = url\n", "").replace("    url:", "    u_rl:")
-    Path("made.py").write_text(text.replace("[_ClassException]", "[Exception]"))
-
-    assert generate(ODD, "--check") == 0
 
 
 def test_the_client_adds_two_functions_and_its_names_to_the_module(generate):
@@ -186,7 +178,7 @@ def test_a_stub_keeps_its_package_and_check_knows_it(generate):
 
 @pytest.mark.parametrize(
     ("api", "advice"),
-    [("./old_api", "the name that programs import"), ("no_api", "was not found"), ("old_api", "all` again")],
+    [("./old_api", "the name that programs import"), ("no_api", "was not found"), ("old_api", "was not found")],
 )
 def test_a_package_without_types_is_refused(generate, capsys, api, advice):
     Path("old_api/graphql").mkdir(parents=True)

@@ -1,6 +1,5 @@
 """A large module has a form that keeps pyright fast, and the generator warns if pyright will give up on it."""
 
-import hashlib
 import json
 import re
 import subprocess
@@ -86,24 +85,15 @@ def test_the_repeated_imports_stay_in_place_if_a_class_is_added_before_them(gene
 
 
 @plain_and_strict
-def test_check_accepts_a_large_module_of_this_version_and_of_0_18(generate, out, options, monkeypatch):
+def test_check_accepts_a_large_module_in_either_form(generate, out, options, monkeypatch):
     classes = things(5, properties=100)
     with monkeypatch.context() as patch:
-        patch.setattr(module, "_LARGE_MODULE", 1000)  # 0.18.0 had only the form of small modules
+        patch.setattr(module, "_LARGE_MODULE", 1000)
         generate(classes, *options)
     assert not classes_after_imports(out)
     assert generate(classes, "--check") == 0
 
     generate(classes, *options)
-
-    assert generate(classes, "--check") == 0
-
-
-def test_check_accepts_a_large_strict_module_of_0_19(generate, out):
-    classes = things(5, properties=100)
-    generate(classes, "--strict")
-    out.write_bytes(out.read_bytes().replace(b"  # noqa: TC006, RUF100", b""))
-    assert hashlib.sha256(out.read_bytes()).hexdigest()[:16] == "30fe19b374fb5667"  # of the module that 0.19.0 wrote
 
     assert generate(classes, "--check") == 0
 

@@ -132,7 +132,7 @@ def test_property_names_can_be_query_parameters(library):
     assert TestClient(app).get("/?first=title&more=tags").json() == ["title", "tags"]
 
 
-@pytest.mark.parametrize("library", ["0.8.0", "--client"], indirect=True)
+@pytest.mark.parametrize("library", ["released", "--client"], indirect=True)
 def test_a_program_with_a_stub_can_list_the_property_names(library):
     assert get_args(library.AuthorProperty) == ("born", "name")
 

@@ -151,7 +151,7 @@ def test_a_remembered_star_covers_a_new_property_and_what_left_the_schema_is_for
     assert [is_required(name) for name in ("Post.body", "Tag.name", "Tag.icon")] == [True, True, False]
 
 
-def test_a_module_of_0_7_0_keeps_its_required_properties(generate):
+def test_a_module_without_its_remembered_list_keeps_its_required_properties(generate):
     generate("Article.*")
     lines = Path("made.py").read_text().splitlines(keepends=True)
     Path("made.py").write_text("".join(line for line in lines if not line.startswith("# --required")))

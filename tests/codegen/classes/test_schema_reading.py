@@ -91,18 +91,18 @@ def test_a_name_loses_only_the_underscores_at_its_start():
 @pytest.mark.parametrize(
     ("names", "chosen", "attributes"),
     [
-        (["uRL"], {}, [("url", "u_rl")]),
-        (["uRL"], {"Thing.uRL": "link"}, [("link", "")]),
-        (["uRL", "url"], {}, [("u_rl", ""), ("url", "")]),
-        (["iN", "iN_"], {}, [("in_", "i_n"), ("i_n_", "")]),
-        (["xAxis"], {}, [("x_axis", "")]),
+        (["uRL"], {}, ["url"]),
+        (["uRL"], {"Thing.uRL": "link"}, ["link"]),
+        (["uRL", "url"], {}, ["u_rl", "url"]),
+        (["iN", "iN_"], {}, ["in_", "i_n_"]),
+        (["xAxis"], {}, ["x_axis"]),
     ],
     ids=["alone", "chosen", "taken", "taken by an acronym", "no acronym"],
 )
 def test_an_acronym_gets_its_better_name_only_if_that_is_free(names, chosen, attributes):
     item = read(*(prop(name, "text") for name in names), chosen=chosen)
 
-    assert [(each.attribute, each.old_attribute) for each in item.properties] == attributes
+    assert [each.attribute for each in item.properties] == attributes
 
 
 def test_colliding_properties_are_both_named():

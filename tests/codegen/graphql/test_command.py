@@ -195,16 +195,6 @@ def test_one_class_gives_the_same_package_as_several(tmp_path):
     assert read_tree(tmp_path / "one") == read_tree(tmp_path / "several")
 
 
-def test_a_document_of_a_release_that_stored_no_names_is_up_to_date(tmp_path):
-    kept = tmp_path / "kept.json"
-    arguments = ("--introspection", recorded(tmp_path, "1.39-library"), "--document", kept)
-    generate(*arguments)
-    facts = {path: type_ for path, type_ in json.loads(kept.read_text())["facts"].items() if path[:9] != "Property."}
-    kept.write_text(json.dumps({"weaviate": "1.39", "classes": 4, "facts": facts}, indent=1) + "\n")
-
-    assert generate(*arguments, "--check") == 0
-
-
 def test_several_files_need_versions_in_their_names(tmp_path, capsys):
     first = recorded(tmp_path, "1.39-library")
     second = tmp_path / "other.json"

@@ -95,14 +95,6 @@ def test_a_document_with_a_value_of_the_wrong_type_is_refused(tmp_path, changes)
         documents.read(stored(tmp_path, **changes))
 
 
-def test_a_document_takes_the_early_format_only_from_a_file_that_has_it(tmp_path):
-    facts = {"Get.limit": "Int", "Property.phoneNumber": "{}"}
-    document = Document("1.39", 1, facts, "here", {"Get": "GetObjectsObj"})
-
-    assert document.in_format_of(tmp_path / "missing.json") == document
-    assert document.in_format_of(stored(tmp_path)) == Document("1.39", 1, {"Get.limit": "Int"}, "here")
-
-
 def test_a_stored_document_keeps_its_characters():
     assert '"Größe"'.encode() in Document("1.39", 1, {"Get.a": "{}"}, "", {"Get.a": "Größe"}).to_bytes()
 

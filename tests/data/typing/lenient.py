@@ -1,4 +1,4 @@
-"""Without `--strict`, the right programs of 0.5.0 pass. Checkers flag only the marked lines."""
+"""Without `--strict`, right programs pass. Checkers flag only the marked lines."""
 
 from collections.abc import Callable, Sequence
 from typing import Any, TypeVar, assert_type

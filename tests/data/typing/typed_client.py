@@ -290,7 +290,7 @@ def a_property_called_uuid_keeps_its_name(item: own_uuid.Ticket) -> None:
 
 
 def odd_names(client: odd.TypedClient) -> None:
-    error = odd.Exception(self="a", url="b", u_rl="b")
+    error = odd.Exception(self="a", url="b")
     assert_type(error.cause, list[odd.Exception] | None)
     assert_type(error.additional.vectors["tokens"], Sequence[Sequence[float]])
     assert_type(error.additional.vectors["whole"], Sequence[float])

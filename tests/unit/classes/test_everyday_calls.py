@@ -146,7 +146,7 @@ def test_optional_filters():
         any_of([])
 
 
-def test_names_of_released_versions_and_annotations_work_at_run_time():
+def test_names_paths_and_annotations_work_at_run_time():
     assert (Article.word_count.name, NAME.path()) == ("wordCount", ["hasAuthors", "Author", "name"])
     assert TypedGet[Article].__args__[0] is AsyncTypedGet[Article].__args__[0] is Article
 

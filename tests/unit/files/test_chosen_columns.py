@@ -205,18 +205,6 @@ def test_an_upsert_writes_a_nested_value_of_a_pydantic_model(books):
     assert properties(books) == [{"name": "Ada"}]
 
 
-@pytest.mark.parametrize("kind", ["dicts", "jsonl", "parquet"])
-@pytest.mark.parametrize("options", [{"columns": ["name"]}, {"null": "high"}, {"rename": {"more.a": "a"}}])
-def test_a_row_keeps_the_content_uuid_that_it_got_while_the_option_was_ignored(books, kind, options):
-    rows = [{**PEOPLE[0], "more": {"a": "b"}}]
-    books.load(source(books, kind, rows), uuid="content")
-    before = books.objects().keys()
-
-    books.load(source(books, kind, rows), uuid="content", **options)
-
-    assert books.objects().keys() == before
-
-
 @pytest.mark.parametrize("kind", ALL)
 def test_null_applies_to_every_source(books, kind):
     books.load(source(books, kind, [{"name": "Ada", "team": "-"}, {"name": "Bo", "team": "Looms"}]), null="-")
@@ -366,15 +354,6 @@ def test_null_may_be_the_empty_string(books, kind):
     books.load(source(books, kind, [{"name": "a", "price": 9.5}, {"name": "b", "price": ""}]), null="")
 
     assert properties(books) == [{"name": "a", "price": 9.5}, {"name": "b"}]
-
-
-def test_a_content_with_an_empty_string_replaces_the_object_from_before_null_applied(books):
-    rows = [{"name": "a", "team": "", "salary": 1}]
-    books.load(rows, uuid="content", columns=["name", "team"])
-
-    books.load(rows, uuid="content", columns=["name", "team"], null="")
-
-    assert properties(books) == [{"name": "a"}]
 
 
 def test_columns_can_be_an_iterator(books):

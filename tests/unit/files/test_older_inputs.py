@@ -1,4 +1,4 @@
-"""Inputs that version 0.3.0 read correctly need no option."""
+"""Inputs that have only one likely reading need no option."""
 
 import pandas as pd
 import pytest

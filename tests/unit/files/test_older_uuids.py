@@ -1,68 +1,191 @@
-"""A class that a released version has filled gets no second copy of its rows."""
+"""A row finds the object that it gave under another uuid, and never takes the object of another row."""
 
 import json
+from uuid import uuid4
 
+import openpyxl
 import pandas as pd
-import polars as pl
+import pydantic
 import pytest
 
 from tests.support.stand_ins import client_behind
+from weaviate import classes as wv
 from weaviate.util import generate_uuid5
 
 
+class Book(wv.Model):
+    __collection__ = "Book"
+
+    title: wv.Text = wv.Text("title")
+    word_count: wv.Int = wv.Int("wordCount")
+
+
+class Memo(pydantic.BaseModel):
+    uuid: str
+    title: str
+    draft: str = ""
+
+
 def store(books, content):
-    """Store an object under the uuid that all versions derive from this content."""
+    """Store an object under the uuid of its content, as 0.23.0 did."""
     uuid = generate_uuid5(json.dumps(sorted(content.items()), separators=(",", ":")), "Book//")
-    return books.client.data_object.create({"title": "old"}, "Book", uuid)
+    return books.client.data_object.create(content, "Book", uuid)
+
+
+def merged(books, *groups):
+    """Return a sheet with a shelf and its titles for each group. The cells of a shelf are merged."""
+    book = openpyxl.Workbook()
+    book.active.append(["shelf", "title"])
+    for shelf, *titles in groups:
+        first = book.active.max_row + 1
+        for title in titles:
+            book.active.append([shelf, title])
+        if len(titles) > 1:
+            book.active.merge_cells(f"A{first}:A{book.active.max_row}")
+    book.save(books.folder / "a.xlsx")
+    return books.folder / "a.xlsx"
+
+
+def places(books):
+    return sorted((values.get("shelf", ""), values["title"]) for values, _ in books.contents().values())
+
+
+def test_a_row_with_a_merged_cell_completes_the_object_that_lacked_its_value(books):
+    uuids = {store(books, {"shelf": "A", "title": "Tides"}), store(books, {"title": "Salt"})}
+
+    for _ in range(2):
+        books.load(merged(books, ["A", "Tides", "Salt"]), uuid="content")
+
+        assert (books.objects().keys(), places(books)) == (uuids, [("A", "Salt"), ("A", "Tides")])
+
+
+def test_an_object_that_one_row_has_completed_is_not_replaced_by_another(books):
+    store(books, {"title": "Salt"})
+    books.load(merged(books, ["A", "Tides", "Salt"]), uuid="content")
+
+    books.load(merged(books, ["B", "Foam", "Salt"]), uuid="content")
+
+    assert places(books) == [("A", "Salt"), ("A", "Tides"), ("B", "Foam"), ("B", "Salt")]
+
+
+def test_a_row_with_a_merged_cell_leaves_the_object_of_a_row_whose_cell_is_empty(books):
+    store(books, {"title": "Salt"})
+
+    books.load(merged(books, ["A", "Tides", "Salt"], [None, "Salt"]), uuid="content")
+
+    assert places(books) == [("", "Salt"), ("A", "Salt"), ("A", "Tides")]
+
+
+@pytest.mark.parametrize("was_imported", [False, True])
+@pytest.mark.parametrize("container", [list, iter, pd.DataFrame])
+def test_a_column_that_is_listed_by_its_property_is_part_of_the_content(books, container, was_imported):
+    books.create(title="text", wordCount="int")
+    earlier = {store(books, {"title": "Tides"})} if was_imported else set()
+    rows = [{"title": "Tides", "word_count": count, "note": "left out"} for count in (1, 2, 3)]
+
+    for some in rows, rows[::-1], rows[1:]:
+        books.client.batch.import_objects(container(some), Book, uuid="content", columns=["title", "wordCount"])
+
+        assert books.column("wordCount") == [1, 2, 3]
+        assert earlier <= books.objects().keys()
+
+
+def test_a_quoted_text_does_not_replace_the_same_text_without_quotes(books):
+    books.load(books.file("a.tsv", "term\tlanguage\nsea salt\ten\n"), uuid="content")
+
+    books.load(books.file("a.tsv", 'term\tlanguage\n"sea salt"\ten\n'), uuid="content", quoting=False)
+
+    assert books.column("term") == ['"sea salt"', "sea salt"]
+
+
+def test_a_row_does_not_replace_one_that_lacks_a_column_or_has_a_null(books):
+    books.load([{"title": "a", "note": "NULL"}], uuid="content")
+
+    books.load([{"title": "a", "note": "NULL"}], uuid="content", columns=["title"])
+    books.load([{"title": "a", "note": "NULL"}], uuid="content", null="NULL")
+
+    assert books.column("note") == ["NULL", None]
+
+
+def test_rows_that_share_an_id_stay_apart_if_the_class_has_one_of_them(books):
+    books.load(books.file("a.csv", "id,item\n7,lamp\n8,desk\n"))
+
+    books.load(books.file("a.csv", "id,item\n7,floor lamp\n7,bulb\n8,desk\n9,chair\n9,mat\n"), if_exists="replace")
+
+    assert books.column("item") == ["bulb", "chair", "desk", "floor lamp", "mat"]
+
+
+def test_a_key_that_looks_like_a_uuid_leaves_the_object_with_that_uuid_alone(books):
+    ticket = books.client.data_object.create({"text": "The pump leaks"}, "Book")
+
+    for _ in range(2):
+        books.load(books.file("a.csv", f"source,text\nMAIL-17,Call back\n{ticket},Order a seal\n"), uuid="source")
+
+    assert books.column("text") == ["Call back", "Order a seal", "The pump leaks"]
+
+
+@pytest.mark.parametrize("container", [list, iter, pd.DataFrame])
+def test_the_columns_id_and_vector_in_capitals_are_read_as_in_a_file(books, container):
+    books.load(books.file("a.csv", 'ID,label,Vector\nP-1,bolt,"[1,0]"\n'))
+    of_file = books.contents()
+
+    books.load(container([{"ID": "P-1", "label": "bolt", "Vector": [1.0, 0.0]}]))
+
+    assert books.contents() == of_file
+    assert books.types().keys() == {"sourceId", "label"}
+
+
+@pytest.mark.parametrize("container", [list, iter, pd.DataFrame])
+def test_a_column_id_that_the_class_has_as_a_property_is_refused_without_a_key(books, container):
+    books.create(iD="text")
+
+    with pytest.raises(ValueError, match=r"""uuid="ID"\. To add the rows anyway: rename=\{'ID': 'iD'\}"""):
+        books.load(container([{"ID": "P-1"}]))
+
+    assert books.objects() == {}
 
 
 @pytest.mark.parametrize(
-    ("source", "content"),
-    [
-        ([{"title": "a", "note": None}], {"title": "a", "note": None}),
-        (pl.DataFrame([{"title": "a", "note": None}]), {"title": "a", "note": None}),
-        (pd.DataFrame({"title": ["a"]}).rename_axis("row"), {"title": "a"}),
-        (pd.DataFrame({"title": ["a"]}).rename_axis("row"), {"title": "a", "row": 0}),
-        (pd.DataFrame({"title": ["a"], "pages": [5.0]}), {"title": "a", "pages": 5.0}),
-        (("a.jsonl", '{"title": "a", "pages": 5.0}'), {"title": "a", "pages": 5.0}),
-        (("a.jsonl", '{"title": "a", "pages": 5.0}'), {"title": "a", "pages": 5}),
-        (("a.jsonl", '{"title": "a", "__index_level_0__": 4}'), {"title": "a", "__index_level_0__": 4}),
-        (("a.csv", "title,note\na,\\N\n"), {"title": "a", "note": "\\N"}),
-        (("a.csv", "title,note\na,\\N\n"), {"title": "a"}),
-    ],
+    ("column", "options", "count"),
+    [("ID", {"uuid": "ID"}, 1), ("ID", {"uuid": "content"}, 1), ("ID", {"rename": {"ID": "iD"}}, 2), ("iD", {}, 2)],
 )
-def test_a_row_keeps_its_uuid(books, source, content):
-    books.create(title="text", pages="int")
-    uuid = store(books, content)
-
-    books.load(books.file(*source) if isinstance(source, tuple) else source, uuid="content")
-
-    assert (list(books.objects()), books.column("title")) == ([uuid], ["a"])
-
-
-def test_rows_that_were_one_object_without_their_index(books):
-    store(books, {"title": "a"})
+def test_a_property_id_can_be_a_key_or_a_plain_value(books, column, options, count):
+    books.create(iD="text", sourceId="text")
 
     for _ in range(2):
-        result = books.load(pd.DataFrame({"title": ["a"] * 3}, pd.Index([1, 2, 1], name="row")), uuid="content")
+        books.load([{column: "P-1"}], **options)
 
-        assert (books.column("row"), result.replaced) == ([1, 2], 1)
+    assert len(books.objects()) == count
 
 
-def test_a_row_does_not_take_the_uuid_of_another(books):
+@pytest.mark.parametrize("container", [list, iter])
+@pytest.mark.parametrize("target", ["Book", Book])
+def test_columns_that_leave_out_the_uuid_of_a_model_are_refused(books, target, container):
+    books.create(title="text")
+    memos = container([Memo(uuid=str(uuid4()), title="Tides")])
+
+    with pytest.raises(ValueError, match=r"""uuid="uuid"\. To add new ones: rename=\{'uuid': None\}"""):
+        books.client.batch.import_objects(memos, target, columns=["title"])
+
+    assert books.objects() == {}
+
+
+@pytest.mark.parametrize(("options", "count"), [({"uuid": "uuid"}, 1), ({"rename": {"uuid": None}}, 2)])
+def test_an_option_says_whether_the_uuid_of_a_model_is_its_key(books, options, count):
+    memos = [Memo(uuid=str(uuid4()), title="Tides", draft="private")]
+
     for _ in range(2):
-        books.load(books.file("a.csv", "title,note\na,\na,\\N\n"), uuid="content", null="")
+        books.load(memos, columns=["title"], **options)
 
-    assert books.column("note") == [None, "\\N"]
+    assert [values for values, _ in books.contents().values()] == [{"title": "Tides"}] * count
 
 
-def test_many_rows_keep_their_uuids(books):
-    rows = [{"title": str(number), "note": None} for number in range(10)]
-    uuids = {store(books, row) for row in rows[::2]}
+def test_a_property_uuid_can_be_left_out(books):
+    books.create(title="text", uuid="text")
 
-    books.load(iter(rows), uuid="content")
+    books.load([Memo(uuid=str(uuid4()), title="Tides")], columns=["title"])
 
-    assert (len(books.objects()), uuids - books.objects().keys()) == (10, set())
+    assert books.column("title") == ["Tides"]
 
 
 def test_other_rows_are_not_looked_up():
