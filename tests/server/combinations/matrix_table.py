@@ -148,6 +148,7 @@ TABLE = {
 _OF_FILES = {
     *("date_order", "decimal", "detect_types", "encoding", "quoting"),
     *("rows_key", "schema", "separator", "sheet", "skip_lines"),
+    *("date_format", "list_separator", "skip_footer"),
 }
 NOT_COVERED = {
     # These say how to parse a text or to create a class. tests/unit/files has their tests.

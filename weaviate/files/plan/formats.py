@@ -1,254 +1,196 @@
-"""Decides how each column spells its values: the decimal mark, the order of day and month, and the list separator."""
+"""Decides how each column spells its values: the decimal mark, the currency, dates, and the separator of lists.
+
+A format holds for a whole column. If the cells fit two formats, a new column stays a text, and a column for an existing
+property stops the import before its first write.
+"""
 
 from __future__ import annotations
 
 from functools import partial
 from typing import TYPE_CHECKING
 
-from weaviate.files.import_report import FileError, Note
-from weaviate.files.values.cell_formats import UnclearNumberError, decimal_mark, read_float, read_int
+from weaviate.files.import_report import FileError
+from weaviate.files.values.conversions import Notation, shortened
+from weaviate.files.values.date_formats import DateShape, order_of_format, short_year_advice
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Collection, Sequence
 
+    from weaviate.files.plan.decimal_marks import DecimalMarks
+    from weaviate.files.sources import FileOptions
     from weaviate.files.sources.base_source import Source
-    from weaviate.files.values.column_survey import CellSurvey
+    from weaviate.files.values.cell_survey import CellSurvey
+    from weaviate.types import JsonObject
 
-_ORDERS = frozenset({"dmy", "mdy"})
+DETECTED = "Numbers, detected in a file. "
+"""The start of the description of a property whose column has proved numbers. The currency sign follows, if any."""
+
+_WITH_POINTS = frozenset(
+    {DateShape.DAY_FIRST_WITH_POINTS, DateShape.MONTH_FIRST_WITH_POINTS, DateShape.OPEN_WITH_POINTS}
+)
+_PROOFS = {DateShape.DAY_FIRST: "dmy", DateShape.MONTH_FIRST: "mdy"}
+_WITH_SLASHES = frozenset({*_PROOFS, DateShape.OPEN, DateShape.SAME})
 
 
-class DecimalMarks:
-    """The decimal mark of each column of an import or an update.
+class ColumnFormats:
+    """The formats of the columns of an import or an update. The user's options come first, and then the cells."""
 
-    The user's option `given` comes first, then the column's own cells, then the other columns. If none of these
-    decides, the point in 1.200 is a decimal point, unless the source suggests decimal commas. An update reads the same
-    numbers as an import, and differs only in how it reports.
-
-    `notes` has, by column, the notes that say how an ambiguous number was read. Reading rows can add more notes.
-    """
-
-    def __init__(self, source: Source, given: str | None, *, is_update: bool) -> None:
+    def __init__(self, source: Source, options: FileOptions, decimals: DecimalMarks) -> None:
         self._source = source
-        self._separator = source.separator
-        self._given = given
-        self._is_update = is_update
-        self._marks: dict[str, str] = {}
-        self._own_marks: dict[CellSurvey, str] = {}
-        self._suggests_commas = False
-        self.notes: dict[str, Note] = {}
-
-    def of(self, name: str) -> str:
-        """Return the decimal mark of the column `name`. The default is a point."""
-        return self._given or self._marks.get(name, ".")
-
-    def is_known(self, name: str) -> bool:
-        """Return True if the decimal mark of the column `name` is given or chosen."""
-        return bool(self._given) or name in self._marks
+        self._options = options
+        self._date_format = options.get("date_format")
+        self._date_order = options.get("date_order") or order_of_format(self._date_format)
+        self._notations: dict[str, Notation] = {}
+        self._decimals = decimals
 
     def decide(self, columns: Sequence[CellSurvey]) -> None:
-        """Choose a decimal mark for each numeric column that has none yet. Raises `FileError` if one is ambiguous."""
-        if self._given:
+        """Choose the formats of the surveyed columns. Raises `FileError` if one can be read in two ways."""
+        self._decimals.decide(columns)
+        if not self._source.has_cells:
             return
-        has_points = any("." in column.marks and column.is_number for column in columns)
+        dates = [column for column in columns if column.is_date]
+        orders_of_file = {order for column in dates for order in _proven_orders(column)}
+        separator = self._options.get("list_separator")
         for column in columns:
-            may_have_lists = self._separator == "," or (column.needs_proof and self._separator != ";")
-            may_be_texts = has_points or (may_have_lists and column.may_be_lists)
-            if column.is_new and "," in column.marks and may_be_texts:
-                if not column.needs_proof:
-                    _check_commas(column, columns)
-                column.keep_text()
-            elif column.needs_proof and {".", ","} <= column.marks.keys():
-                column.keep_text()
-        numbers = [column for column in columns if column.marks and column.is_number]
-        self._own_marks = {column: mark for column in numbers if (mark := self._own_mark(column))}
-        self._suggests_commas = "," in self._own_marks.values() or (self._separator == ";" and not has_points)
-        for column in numbers:
-            if column in self._own_marks:
-                self._marks.setdefault(column.name, self._own_marks[column])
-            elif column.name not in self._marks and "?" in column.marks:
-                self._decide_unclear(column)
-
-    def _own_mark(self, column: CellSurvey) -> str | None:
-        """Return the decimal mark that a column's own cells show, or None if they don't decide it.
-
-        Raises `FileError` if a column of a semicolon-separated file has both marks.
-        """
-        found = column.marks.keys() - {"?"}
-        if len(found) == 2 and self._separator == ";":
-            line, cell = column.marks["."]
-            other_line, other = column.marks[","]
-            raise FileError(
-                f"{column.name} has a decimal point in line {line} ({cell}) and a decimal comma in line {other_line} "
-                f"({other}). Give the decimal mark of the file",
-                "decimal",
-                ",",
-            )
-        if "." in found:
-            return "."
-        is_mixed = column.currencies and column.has_bare_thousands  # 1.200 beside 3,50 € was 1.2 up to 0.23.0
-        return "," if found and not is_mixed else None
-
-    def _decide_unclear(self, column: CellSurvey) -> None:
-        """Choose the mark of a column with an ambiguous number such as 1.200, or raise `FileError` to ask the user."""
-        cell = column.marks["?"][1]
-        quoted = column.quoted("?")
-        if column.needs_proof and (len(column.marks) > 1 or not self._mark_of_other_columns(cell, is_int=False)):
-            column.keep_text()
-            return
-        mark = None if len(column.marks) > 1 else self._infer_mark(cell, is_int=column.is_int)
-        if mark:
-            self._marks[column.name] = mark
-            self._note(column.name, cell, quoted, mark, is_int=column.is_int)
-        # An update from Python objects does not raise. Its callers expect the unreadable rows in `failed`, and the
-        # other rows to be updated.
-        elif self._source.is_file or not self._is_update:
-            raise FileError(
-                f"{column.name} is {quoted}: is the {cell[-4]} a decimal mark, or is this more than thousand? "
-                f"Give the decimal mark of the {'file' if self._source.is_file else 'rows'}",
-                "decimal",
-                "," if self._suggests_commas or (column.is_int and "." in cell) else ".",
+            self._notations[column.name] = Notation(
+                partial(self._decimals.reader, column.name),
+                date_order=self._date_order or self._order_of(column, orders_of_file),
+                date_format=self._date_format,
+                currency=_currency(column),
+                list_separator=_list_separator(column) if separator is None else separator,
             )
 
-    def _infer_mark(self, cell: str, *, is_int: bool) -> str | None:
-        """Infer the decimal mark for an ambiguous number from the other columns and the separator, or return None."""
-        if mark := self._mark_of_other_columns(cell, is_int=is_int):
-            return mark
-        if is_int:  # 12.000 may be 12 from a database, but with a decimal comma it is written 12,000 only beside ;
-            return "." if "," in cell and not self._suggests_commas else None
-        return "." if "." in cell and not self._suggests_commas else None
+    def notation(self, name: str) -> Notation:
+        """Return the format in which the strings of a column are read."""
+        if name in self._notations:
+            return self._notations[name]
+        return Notation(partial(self._decimals.reader, name), self._date_order, self._date_format)
 
-    def _mark_of_other_columns(self, cell: str, *, is_int: bool) -> str | None:
-        """Return the decimal mark that the other numeric columns share, or None if it is not reliable.
+    def proven_definition(self, column: CellSurvey | None) -> JsonObject | None:
+        """Return the definition of a new property if all its cells prove numbers, booleans or dates."""
+        if column is None or not column.needs_proof:
+            return None
+        data_type = column.data_type(self._decimals.of(column.name))
+        if data_type in {"int", "number"}:  # a later file may have fractions
+            return {"dataType": ["number"], "description": DETECTED + (_currency(column) or "")}
+        return None if data_type == "text" else {"dataType": [data_type]}
 
-        The other columns alone are not enough, because 3,4 may be a list and 1.5 a version. So the separator, the data
-        type or the cell must also support the mark.
-        """
-        marks = set(self._own_marks.values())
-        if marks == {"."} and (is_int or self._separator != ";"):
-            return "."
-        has_no_lists = any(not (other.is_new and other.may_be_lists) for other in self._own_marks)
-        is_confirmed = is_int or has_no_lists or "," in cell
-        return "," if marks == {","} and self._separator != "," and is_confirmed else None
+    def check(self, column: CellSurvey, definition: JsonObject) -> None:
+        """Raise `FileError` if a file's column needs an option to fill the existing property `definition`."""
+        if self._options.get("null") is None:
+            _refuse_placeholder(column)
+        if column.date_shapes.keys() == {DateShape.SHORT_YEAR}:
+            line, cell = column.date_shapes[DateShape.SHORT_YEAR]
+            raise FileError(f"{column.name} is {cell} in line {line}. Give {short_year_advice(cell)}")
+        if not self._options.get("detect_types"):
+            _refuse_losses(column, definition)
 
-    def _note(self, name: str, cell: str, quoted: str, mark: str, *, is_int: bool) -> None:
-        """Add a note that says how an ambiguous number was read.
-
-        The common case gets no note: an import that reads 1.200 as 1.2 for a property that is not an `int`.
-        Failed rows get one, because their source may have shown decimal commas in other rows.
-        """
-        text = f"{name} is {quoted}, which is read as {read_float(cell, mark):g}"
-        if mark not in cell:
-            self.notes.setdefault(name, Note(f"{text}. If it is a fraction", "decimal", cell[-4]))
-        elif is_int or self._is_update or self._source.has_failed_rows:
-            other = "," if mark == "." else "."
-            self.notes.setdefault(name, Note(f"{text}. If it is a thousand times that", "decimal", other))
-
-    def reader(self, name: str, data_type: str, is_inner: bool) -> Callable[[str], float]:
-        """Return a function that parses the strings of the column `name` as `int` or `number`.
-
-        `is_inner` is True for strings inside lists or objects. The survey of columns does not look at these strings.
-        """
-        read = read_int if data_type == "int" else read_float
-        mark = self._given or self._marks.get(name)
-        if mark and not is_inner:
-            return read if mark == "." else partial(read, decimal=mark)
-        find = self._mark_of_inner if is_inner else self._mark_of_unsurveyed
-        is_int = data_type == "int"
-        return lambda cell: read(cell, find(name, cell.strip(), is_int) if "." in cell or "," in cell else ".")
-
-    def _mark_of_unsurveyed(self, name: str, cell: str, is_int: bool) -> str:
-        """Return "." for a cell of a column whose decimal mark the survey did not find.
-
-        Raises `UnclearNumberError` if the cell has a decimal comma, or is ambiguous and a point can't be inferred.
-        """
-        shown = decimal_mark(cell)
-        if shown == "," or (shown == "?" and self._infer_mark(cell, is_int=is_int) != "."):
-            raise UnclearNumberError(cell)
-        if shown == "?":
-            self._note(name, cell, cell, ".", is_int=is_int)
-        return "."
-
-    def _mark_of_inner(self, name: str, cell: str, is_int: bool) -> str:
-        """Return the decimal mark for a string inside a list or an object, or raise `UnclearNumberError`."""
-        shown = decimal_mark(cell)
-        if self._given:
-            return "." if shown == "." else self._given  # lists in the cells of any file are JSON
-        if shown == ",":
-            raise UnclearNumberError(cell)
-        if shown == "?":
-            self._note(name, cell, cell, ".", is_int=is_int)
-        return "."
-
-
-def _check_commas(column: CellSurvey, columns: Sequence[CellSurvey]) -> None:
-    """Raise `FileError` if a column such as 1,99 and 2,49 can hold either numbers or lists.
-
-    Does not raise if a number in any column has a point, which shows that the commas are not decimal marks.
-    """
-    cells = (cell for other in columns if other.is_number for _, cell in other.marks.values())
-    if column.has_mostly_commas and not any("." in cell for cell in cells):
-        raise FileError(
-            f"{column.name} is {column.quoted(',')}: is this a number or a list? Give the decimal mark of the file, "
-            "'.' to keep it as a text, or",
-            "decimal",
-            ",",
-        )
-
-
-def date_orders(columns: Sequence[CellSurvey]) -> dict[str, str]:
-    """Return the order of day and month for each column whose dates show it, or else the other columns do.
-
-    Where it stays open, a new column becomes a text, and a date property raises `FileError`. Dates with points are day
-    first, as in all released versions, so a column that disproves that is open.
-    """
-    dates = [column for column in columns if column.is_date]
-    shown = {order for column in dates for order in column.orders} & _ORDERS
-    orders: dict[str, str] = {}
-    for column in dates:
-        found = column.orders.keys() - {""}
-        with_points = {order for order in found if order.startswith(".")}
-        fitting = found & _ORDERS or (shown if "?" in found else {"dmy"})
-        if with_points:
-            fitting = {"mdy"} if ".mdy" in found and ".dmy" not in found else {"dmy"}
-            if fitting == {"mdy"} and ".?" in found:
-                fitting = set()
-        if (found != with_points and with_points) or (column.is_new and {".dmy", ".mdy"} <= found):
+    def _order_of(self, column: CellSurvey, orders_of_file: Collection[str]) -> str | None:
+        """Return the order of day and month in a column, or None if it has no such dates, or their order is open."""
+        shapes = column.date_shapes.keys()
+        if not column.is_date or shapes.isdisjoint(_WITH_POINTS | _WITH_SLASHES):
+            return None
+        has_points = not shapes.isdisjoint(_WITH_POINTS)
+        if has_points:
+            orders = _orders_with_points(column)
+            if orders == {"dmy"} and not shapes.isdisjoint(_WITH_SLASHES):  # these may come from another country
+                column.rule_out_dates()
+                return None
+        else:
+            # Later rows of a pipe may need the order, although 01/01/2024 does not.
+            needs_order = DateShape.OPEN in shapes or self._source.is_cut
+            orders = _proven_orders(column) or set(orders_of_file if needs_order else ["dmy"])
+        if len(orders) == 1:
+            return orders.pop()
+        if column.is_new:
             column.rule_out_dates()
-        elif len(fitting) == 1:
-            (orders[column.name],) = fitting
-        elif column.is_new:
-            column.rule_out_dates()
-        elif with_points or "" not in column.orders:  # among other dates, only the rows of these fail
+        elif has_points or DateShape.OTHER not in shapes:  # among other dates, only the rows of these fail
             raise _unclear_order(column)
-    return orders
+        return None
+
+
+def _proven_orders(column: CellSurvey) -> set[str]:
+    """Return the orders that dates such as 25/03/2024 prove. Points prove nothing about other columns."""
+    return {order for shape, order in _PROOFS.items() if shape in column.date_shapes}
+
+
+def _orders_with_points(column: CellSurvey) -> set[str]:
+    """Return the orders that fit a column with dates such as 04.03.2024.
+
+    Those are day first, and stored content uuids depend on that. So a cell that disproves it leaves the order open.
+    """
+    shapes = column.date_shapes.keys()
+    if DateShape.MONTH_FIRST_WITH_POINTS not in shapes:
+        return {"dmy"}
+    if DateShape.DAY_FIRST_WITH_POINTS in shapes:  # for a date property, a stray 03.25.2024 fails only its own row
+        return {"dmy", "mdy"} if column.is_new else {"dmy"}
+    return {"dmy", "mdy"} if DateShape.OPEN_WITH_POINTS in shapes else {"mdy"}
 
 
 def _unclear_order(column: CellSurvey) -> FileError:
     """Return the error that offers both orders. It suggests neither, because a wrong one is stored in silence."""
-    cells = (f"{cell} in line {line}" for order, (line, cell) in column.orders.items() if order.strip(".="))
+    examples = [
+        f"{cell} in line {line}" for shape, (line, cell) in column.date_shapes.items() if shape != DateShape.OTHER
+    ]
     return FileError(
-        f"{column.name} is {' and '.join(cells)}. Give the order (--date-order): date_order='dmy' if the day comes "
+        f"{column.name} is {' and '.join(examples)}. Give the order (--date-order): date_order='dmy' if the day comes "
         "first, or date_order='mdy' if the month does"
     )
 
 
-def currency(column: CellSurvey) -> str | None:
-    """Return the `currency` of a column's `Notation`."""
+def _currency(column: CellSurvey) -> str | None:
+    """Return the `currency` of a column's `Notation`. With two signs it is "", so that their amounts fail."""
+    if not column.currencies:
+        return None
     signs = column.currencies - {""}
-    return signs.pop() if len(signs) == 1 else "" if column.currencies else None
+    return signs.pop() if len(signs) == 1 else ""
 
 
-def list_separator(column: CellSurvey) -> str | None:
+def _list_separator(column: CellSurvey) -> str | None:
     """Return the `list_separator` of a column's `Notation`. Raises `FileError` for commas and semicolons.
 
     Names have those too, as in `Smith, Ann`. In a column with JSON, any other cell is a mistake.
     """
-    if column.has_json or not column.list_marks:
+    marks = column.list_marks
+    if column.has_json or not marks:
         return None
-    if unclear := [mark for mark in ";," if mark in column.list_marks]:
-        line, cell = column.list_marks[unclear[0]]
-        text = (
-            f"{column.name} is {cell[:80]!r} in line {line}. Give the text between the items of lists, '' for none, or"
+    unclear = next((mark for mark in ";," if mark in marks), None)
+    if unclear is None:
+        return "|"
+    line, cell = marks[unclear]
+    raise FileError(
+        f"{column.name} is {shortened(cell)} in line {line}. Give the text between the items of lists, '' for none, or",
+        "list_separator",
+        "|" if unclear == "," and "|" in marks else unclear,
+    )
+
+
+def _refuse_placeholder(column: CellSurvey) -> None:
+    """Raise `FileError` if a column has one sign such as `<1`, whose rows would fail after the others are stored."""
+    if placeholder := column.placeholder:
+        line, cell = placeholder
+        place = f" in line {line}" if line else ""
+        raise FileError(
+            f"{column.name} is {cell!r}{place}, which its property can't hold. Correct it, or if it means no value",
+            "null",
+            cell,
         )
-        raise FileError(text, "list_separator", "|" if "|" in column.list_marks and unclear == [","] else unclear[0])
-    return "|"
+
+
+def _refuse_losses(column: CellSurvey, definition: JsonObject) -> None:
+    """Raise `FileError` if a number property that an import has chosen would drop zeros, or mix currencies."""
+    description: str = definition.get("description") or ""
+    if not description.startswith(DETECTED):
+        return
+    if column.padded:
+        line, cell = column.padded
+        lost = f"the leading zero of {cell} in line {line}"
+    elif signs := column.currencies - {"", description.removeprefix(DETECTED)}:
+        lost = f"the sign {min(signs)}"
+    else:
+        return
+    raise FileError(
+        f"{column.name} would lose {lost}, because an earlier file has made {definition['name']} a number without "
+        "that. Import all files into a class in which it is a text, or to store only the number",
+        "detect_types",
+    )

@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _ROUNDED = re.compile(r"\d(?:[.,]\d+)?E\+\d\d")
+"""Matches a long number as a spreadsheet saves it, such as 9.78038E+12. Different keys get the same text."""
 
 KEY_ADVICE = 'add the key or column id, or name another with uuid="isbn" (--uuid isbn)'
 

@@ -13,9 +13,16 @@ from zipfile import BadZipFile, ZipFile
 
 from weaviate._core.imports import optional_package
 from weaviate.files.import_report import FileError, Note
-from weaviate.files.sources.table_layout import TITLE_ROWS, Header, count_known, find_header, selects_from
+from weaviate.files.sources.table_layout import (
+    TITLE_ROWS,
+    Header,
+    count_known,
+    find_header,
+    selects_from,
+    without_group_labels,
+)
 from weaviate.files.values.cell_formats import ShownCell, ShownTypedCell, TypedCell
-from weaviate.files.values.column_names import is_unnamed, listed_names, spelling_key
+from weaviate.files.values.column_names import listed_names, spelling_key
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -41,8 +48,12 @@ _ESCAPED = re.compile(r"_x(00[01][0-9A-F]|005F|FFF[EF])_", re.IGNORECASE)
 _NEEDS_ESCAPE = re.compile(r"[\x00-\x08\x0b-\x1f\ufffe\uffff]|_(?=[xX][0-9A-Fa-f]{4})")
 
 _ZEROS = re.compile("0{3,}")
+"""Matches a number format for codes, such as 00000 for a zip code."""
+
 _MERGED = re.compile(rb'mergeCell ref="([A-Z]+)(\d+):[A-Z]+(\d+)"')
 _UNSAVED = re.compile(rb'<c r="([A-Z]+)(\d+)"(?![^>]*t="str")[^>]*><f[^<]*</f>(?:<v ?/>|<v></v>)?</c>')
+"""Matches a cell with a formula and no value. One of the type "str" has a result, which is the empty text."""
+
 _LONGEST_FORMULA = 2**16
 
 
@@ -69,19 +80,53 @@ class SheetScan(NamedTuple):
 def scan_sheet(path: str, name: str) -> SheetScan:
     """Search the XML of a sheet for merged cells, and for formulas without a result."""
     scan = SheetScan({}, {})
-    index = optional_package("openpyxl.utils").column_index_from_string
-    with Path(path).open("rb") as file, closing(_open_workbook(file, path)) as book, suppress(*_DAMAGED):
-        with book[name]._get_source() as xml:
-            rest = b""
-            while chunk := xml.read(2**20):
-                text = rest + chunk
-                for column, first, last in _MERGED.findall(text) if b"mergeCell" in text else ():
-                    if int(last) > int(first):
-                        scan.merged[int(first), index(column.decode()) - 1] = int(last)
-                for column, row in _UNSAVED.findall(text) if b"f>" in text else ():
-                    scan.unsaved.setdefault(index(column.decode()) - 1, set()).add(int(row))
-                rest = text[-_LONGEST_FORMULA:]
+    with (
+        Path(path).open("rb") as file,
+        closing(_open_workbook(file, path)) as book,
+        suppress(*_DAMAGED),  # reported when the rows are read
+        book[name]._get_source() as xml,
+    ):
+        overlap = b""
+        while chunk := xml.read(2**20):
+            _scan_xml(overlap + chunk, scan)
+            overlap = chunk[-_LONGEST_FORMULA:]
     return scan
+
+
+def _scan_xml(xml: bytes, scan: SheetScan) -> None:
+    column_number = optional_package("openpyxl.utils").column_index_from_string
+    if b"mergeCell" in xml:
+        for column, first, last in _MERGED.findall(xml):
+            if int(last) > int(first):
+                scan.merged[int(first), column_number(column.decode()) - 1] = int(last)
+    if b"f>" in xml:
+        for column, row in _UNSAVED.findall(xml):
+            scan.unsaved.setdefault(column_number(column.decode()) - 1, set()).add(int(row))
+
+
+class _MergedCells:
+    """Gives the rows of a sheet the values of the merged cells that reach into them from above."""
+
+    def __init__(self, merged: Mapping[tuple[int, int], int]) -> None:
+        self._merged = merged
+        self._open: dict[int, tuple[int, str]] = {}  # the last row and the value of a range, by its column
+
+    def fill(self, number: int, cells: list[str]) -> None:
+        """Fill the cells of the row `number`, in place. The rows must come in their order."""
+        for place, (last, text) in list(self._open.items()):
+            if last < number:
+                del self._open[place]
+                continue
+            cells += [""] * (place + 1 - len(cells))
+            cells[place] = cells[place] or _shown(text, "")
+        for place, text in enumerate(cells):
+            if text and (number, place) in self._merged:
+                self._open[place] = self._merged[number, place], text
+
+
+def is_merged(cell: str) -> bool:
+    """Return True for a cell that has its value only because it is merged with a cell above it."""
+    return isinstance(cell, ShownCell) and not cell.saved
 
 
 def _shown(text: str, saved: str) -> ShownCell:
@@ -98,33 +143,32 @@ def _padded(cell: Any) -> Any:
     return value
 
 
+def _row_values(book: Any, name: str) -> Iterator[Sequence[object]]:
+    """Yield the values of each row of a sheet. The slower cell objects are read only if a format may add zeros."""
+    sheet = book[name]
+    sheet.reset_dimensions()  # some programs write wrong ones
+    if any(map(_ZEROS.fullmatch, book._number_formats)):
+        yield from (list(map(_padded, row)) for row in sheet.iter_rows())
+    else:
+        yield from sheet.iter_rows(values_only=True)
+
+
 def sheet_rows(path: str, name: str, merged: Mapping[tuple[int, int], int]) -> Iterator[Line]:
     """Yield the number and the cells of each row of the sheet `name`, up to the last non-empty row.
 
     A row with values of its own also gets those of the `merged` cells that reach into it from above.
     """
     last = 0
-    above: dict[int, tuple[int, str]] = {}
+    merged_cells = _MergedCells(merged)
     with Path(path).open("rb") as file, closing(_open_workbook(file, path)) as book:
-        sheet = book[name]
-        sheet.reset_dimensions()  # some programs write wrong ones
-        has_zeros = any(map(_ZEROS.fullmatch, book._number_formats))
-        values = (
-            (list(map(_padded, row)) for row in sheet.iter_rows()) if has_zeros else sheet.iter_rows(values_only=True)
-        )
-        rows = enumerate(values, 1)
+        rows = enumerate(_row_values(book, name), 1)
         try:
             for number, cells in islice(rows, _MAX_ROWS):
                 if any(cell is not None for cell in cells):
                     yield from ((empty, []) for empty in range(last + 1, number))
                     texts = [_text(cell) for cell in cells]
                     if merged:
-                        above = {place: found for place, found in above.items() if found[0] >= number}
-                        for place, (_, text) in above.items():
-                            texts += [""] * (place + 1 - len(texts))
-                            texts[place] = texts[place] or _shown(text, "")
-                        ends = ((place, merged.get((number, place))) for place, text in enumerate(texts) if text)
-                        above |= {place: (end, texts[place]) for place, end in ends if end}
+                        merged_cells.fill(number, texts)
                     yield number, texts
                     last = number
             has_more = next(rows, None)
@@ -160,23 +204,25 @@ def choose_sheet(path: str, wanted: str | int | None, properties: Collection[str
 
 
 def _only_sheet(sheets: Sequence[Any], properties: Collection[str]) -> tuple[str, list[Note]]:
+    """Return the name of the only visible sheet with values, and a note on each hidden one."""
     if not sheets:
         raise FileError("the file has no sheet with cells")
     starts = {sheet: _first_rows(sheet) for sheet in sheets} if len(sheets) > 1 else {}
     filled = [sheet for sheet, rows in starts.items() if rows]
     shown = [sheet for sheet in filled if sheet.sheet_state == "visible"] or filled or sheets[:1]
-    if len(shown) > 1:
-        known = set(map(spelling_key, properties))
-
-        def fit(sheet: Any) -> tuple[int, int]:
-            rows = starts[sheet]
-            return max(count_known(row, known) for row in rows), sum(len(row) > 1 for row in rows)
-
+    if len(shown) > 1:  # even if only one fits the class: another may be a month with other labels
         names = ", ".join(repr(sheet.title) for sheet in shown)
+        likely = max(shown, key=lambda sheet: _likelihood(starts[sheet], properties))
         text = f"the sheets {names} have values, and an import reads one. Name each that you want, such as"
-        raise FileError(text, "sheet", max(shown, key=fit).title)
+        raise FileError(text, "sheet", likely.title)
     hidden = [sheet.title for sheet in filled if sheet not in shown]
     return shown[0].title, [Note(f"the hidden sheet {name} is not read. To read it", "sheet", name) for name in hidden]
+
+
+def _likelihood(rows: Sequence[Sequence[str]], properties: Collection[str]) -> tuple[int, int]:
+    """Rate a sheet by its first rows: by the properties that one of them names, and then by how many have columns."""
+    known = set(map(spelling_key, properties))
+    return max(count_known(row, known) for row in rows), sum(len(row) > 1 for row in rows)
 
 
 def _first_rows(sheet: Any) -> list[list[str]]:
@@ -272,11 +318,7 @@ def find_sheet_header(
     below = (row for row in sheet_rows(path, name, merged) if row[1] and row[0] > (skip_lines or 0))
     rows = list(islice(below, _SAMPLED_ROWS))
     header = find_header(rows, renamed, properties, is_given=skip_lines is not None) or Header(1, [])
-    lower = dict(rows).get(header.line + 1, [])
-    gaps = [name for name, cell in zip(header.names, lower, strict=False) if is_unnamed(name) and cell]
-    has_two_rows = gaps and any(isinstance(cell, ShownCell) and not cell.saved for cell in lower)
-    if has_two_rows and skip_lines is None and gaps[0] not in renamed and not is_unnamed(header.names[0]):
-        rows = [row for row in rows if row[0] > header.line]
-        found = find_header(rows, renamed, properties, is_given=True) or header
-        return found._replace(titles=[*header.titles, header.line])
+    has_merged_names = any(map(is_merged, dict(rows).get(header.line + 1, ())))
+    if has_merged_names and skip_lines is None:
+        return without_group_labels(header, rows, renamed, properties)
     return header

@@ -38,6 +38,8 @@ _MARKED = frozenset({"utf-8-sig", "utf-16", "utf-32"})
 """The names that `json.detect_encoding` returns for a byte-order mark."""
 
 _OLD_ENCODINGS = ("cp1252", "cp1250", "cp1251", "cp850", "mac_roman", "gbk", "big5", "cp932", "cp949")
+"""The encodings in which an error shows a word that is not UTF-8. No file is read in one of them unasked."""
+
 _UNREADABLE = (EOFError, zlib.error, UnicodeDecodeError, MemoryError)
 _UNDECODED = re.compile("[\udc80-\udcff]")
 
@@ -54,6 +56,9 @@ class InputFile:
     def survey(self) -> Bytes:
         """Open the input for the survey, which is the pass before the import."""
         return self.open()
+
+    def extend_survey(self) -> None:
+        """Wait for more input, and let later surveys see it. Does nothing unless `is_cut` is True."""
 
     def open(self) -> Bytes:
         """Open the file, and decompress it if it is gzipped. Raises `FileError` for a ZIP archive."""
@@ -119,6 +124,20 @@ class _PipedInput(InputFile):
     def open(self) -> Bytes:
         """Return a stream of all of standard input, including the lines that the survey saw."""
         return io.BufferedReader(_QueueStream(self._start, self._chunks, is_complete=not self.is_cut))
+
+    def extend_survey(self) -> None:
+        found = bytearray(self._start)
+        wanted = 2 * len(found)  # each extension is parsed again from the start
+        timeout = None
+        while self.is_cut and len(found) <= wanted:
+            try:
+                chunk = take_from(self._chunks, timeout)
+            except Empty:
+                break
+            self.is_cut = bool(chunk)
+            found += chunk
+            timeout = _SURVEY_SECONDS
+        self._start = bytes(found)
 
     @cached_property
     def _start(self) -> bytes:
@@ -246,6 +265,7 @@ class InputText:
         return FileError(f"the packed file is damaged after line {self.line}: {error}")
 
     def _wrong_encoding(self, line: int, word: str = "") -> FileError:
+        """Return the error for invalid bytes. It suggests no encoding, because a wrong one garbles texts in silence."""
         if self._encoding != "UTF-8":
             return FileError(f"line {line} is not {self._encoding}. Give the encoding of the file", "encoding", "utf-8")
         content = word.encode("utf-8", "surrogateescape")

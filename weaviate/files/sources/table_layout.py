@@ -1,4 +1,7 @@
-"""Finds the header of a table, which may come after titles or comments, and totals or notes below the table."""
+"""Finds the layout of a table in a CSV or Excel file: its header, the titles above it, and a total or notes below it.
+
+Only titles and repeats of the header are skipped unasked. `plan/table_checks.py` refuses what remains in doubt.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +12,7 @@ from math import isclose
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.hints import did_you_mean
+from weaviate._core.uuids import is_uuid
 from weaviate.files.import_report import FileError, Note
 from weaviate.files.values.cell_formats import looks_like_value, read_float, split_amount
 from weaviate.files.values.column_names import is_unnamed, listed_names, name_key, spelling_key
@@ -26,6 +30,12 @@ _TITLE_WIDTH = 3
 TITLE_ROWS = 30
 """The header is looked for among this many rows."""
 
+FOOTER_ROWS = 30
+"""A total and notes are looked for among this many last rows."""
+
+_LONGEST_NAME = 255
+
+_LINE_END = re.compile(r"\r\n?|\n")
 _TOTAL = re.compile(
     r"(grand |sub)?(totals?|totale|totaal|sum|summe|gesamt(summe|ergebnis)?|итого|合计|合計):?", re.IGNORECASE
 )
@@ -60,10 +70,7 @@ def find_header(
     filled = [(line, cells) for line, cells in rows if any(cell.strip() for cell in cells)]
     if not filled:
         return None
-    known = set(map(spelling_key, properties))
-    counts = [count_known(cells, known) for _, cells in filled[:TITLE_ROWS]]
-    best = counts.index(max(counts))
-    if best and not is_given and counts[best] > max(1, 2 * max(counts[:best])):
+    if not is_given and (best := _row_with_properties(filled, properties)):
         return _header(*filled[best], renamed, [above for above, _ in filled[:best]])
     width = Counter(len(cells) for _, cells in filled).most_common(1)[0][0]
     width = max(_used_width(cells) for _, cells in filled if len(cells) == width)
@@ -86,24 +93,57 @@ def find_header(
     return _header(line, cells, renamed, [])
 
 
+def _row_with_properties(rows: Sequence[Line], properties: Collection[str]) -> int:
+    """Return the index of a row that names several properties, and over twice as many as any row above it, or 0."""
+    known = set(map(spelling_key, properties))
+    counts = [count_known(cells, known) for _, cells in rows[:TITLE_ROWS]]
+    best = counts.index(max(counts))
+    return best if best and counts[best] > max(1, 2 * max(counts[:best])) else 0
+
+
 def _rival(header: Sequence[str], below: Sequence[Line]) -> int:
-    """Return the first full line below a header if it has only names, and the header is short or numbers follow."""
+    """Return the first full line below a header if it looks more like the header, or else 0.
+
+    It must have only distinct names. Also, the header must be shorter, or the next line must head columns of numbers.
+    """
     width = len(header)
-    full = (index for index, (_, cells) in enumerate(below[:TITLE_ROWS]) if _count_filled(cells) >= width)
-    if (index := next(full, None)) is None:
+    full = [index for index, (_, cells) in enumerate(below[:TITLE_ROWS]) if _count_filled(cells) >= width]
+    if not full:
         return 0
-    line, names = below[index]
+    line, names = below[full[0]]
     if len(set(names[:width])) < width or any(name.strip()[:1].isdigit() for name in names):
         return 0
-    rest = [cells for _, cells in below[index + 1 :] if len(cells) >= width and cells != names]
-    columns = [[cell.strip() for cell in column if cell.strip()] for column in zip(*rest, strict=False)]
-    above_numbers = [
-        name
-        for name, values in zip(names, columns, strict=False)
-        if len(values) > 1 and all(map(looks_like_value, values))
-    ]
-    are_names = all(name.strip()[:1].isalpha() and name.strip().lower() not in NULLS for name in above_numbers)
-    return line if are_names and (not header[-1].strip() or (index == 0 and len(above_numbers) > 1)) else 0
+    rows = [cells for _, cells in below[full[0] + 1 :] if len(cells) >= width and cells != names]
+    above_numbers = _names_above_numbers(names, rows)
+    if not all(name[:1].isalpha() and name.lower() not in NULLS for name in above_numbers):
+        return 0
+    is_header_short = not header[-1].strip()
+    return line if is_header_short or (full[0] == 0 and len(above_numbers) > 1) else 0
+
+
+def _names_above_numbers(names: Sequence[str], rows: Sequence[Sequence[str]]) -> list[str]:
+    """Return the names of the columns that have several numbers, and nothing else."""
+    found: list[str] = []
+    for name, column in zip(names, zip(*rows, strict=False), strict=False):
+        values = [cell.strip() for cell in column if cell.strip()]
+        if len(values) > 1 and all(map(looks_like_value, values)):
+            found.append(name.strip())
+    return found
+
+
+def without_group_labels(
+    header: Header, rows: Sequence[Line], renamed: Collection[str], properties: Collection[str]
+) -> Header:
+    """Return the second row of a header that is two rows high, if it names columns that the first leaves unnamed.
+
+    The first row then has labels for groups of columns, such as `Price` above `Net` and `Gross`.
+    """
+    below = [row for row in rows if row[0] > header.line]
+    unnamed = [name for name, cell in zip(header.names, below[0][1], strict=False) if is_unnamed(name) and cell]
+    if not unnamed or unnamed[0] in renamed or is_unnamed(header.names[0]):
+        return header
+    second = find_header(below, renamed, properties, is_given=True) or header
+    return second._replace(titles=[*header.titles, header.line])
 
 
 def _count_filled(cells: Sequence[str]) -> int:
@@ -141,7 +181,10 @@ def selects_from(header: Header, listed: Sequence[object], renamed: Mapping[str,
 
 def count_known(cells: Sequence[str], known: Collection[str]) -> int:
     """Count the properties that a row names. `known` has the `spelling_key` of each property."""
-    return len({spelling_key(cell.strip()) for cell in cells if len(cell) < 256}.intersection(known)) if known else 0
+    if not known:
+        return 0
+    names = {spelling_key(cell.strip()) for cell in cells if len(cell) <= _LONGEST_NAME}
+    return len(names.intersection(known))
 
 
 def _used_width(cells: Sequence[str]) -> int:
@@ -238,9 +281,24 @@ def with_footer(chunks: Iterable[list[tuple[int, Any]]], count: int) -> Iterator
         yield [(line, None) for line, _ in held]
 
 
-def footer_of(last: Sequence[Line], read_rows: Callable[[], Iterable[Line]]) -> Sequence[Line]:
+def find_footer(last: Sequence[Line], read_rows: Callable[[], Iterable[Line]]) -> Sequence[Line]:
     """Return those of the `last` rows of a table that seem to be a total or notes. `read_rows` reads all rows again."""
+    if not last or is_uuid(last[-1][1][0]):  # a row of an export, whatever its texts say
+        return ()
+    start = _start_of_notes(last)
+    if start > 2 and _is_total(last[start - 1], last[start - 2], read_rows):
+        start -= 1
+    return last[start:]
+
+
+def _start_of_notes(last: Sequence[Line]) -> int:
+    """Return the index of the first note among the last rows, or their number if there is none.
+
+    Notes have one cell each. The first starts with a word such as "Source:", or it alone follows an empty row.
+    """
     start = len(last)
+    if all(_count_filled(cells) == 1 for _, cells in last):  # the table is a list
+        return start
     for index in range(len(last) - 1, 0, -1):
         cells = last[index][1]
         if _count_filled(cells) != 1:
@@ -248,32 +306,42 @@ def footer_of(last: Sequence[Line], read_rows: Callable[[], Iterable[Line]]) -> 
         is_apart = index > 1 and _has_gap(last[index - 1], last[index]) and not _has_gap(*last[index - 2 : index])
         if is_apart or _NOTE.match("".join(cells).strip()):
             start = index
-    if all(_count_filled(cells) == 1 for _, cells in last):  # a list
-        start = len(last)
-    if start > 2 and _is_total(last[start - 1], last[start - 2], read_rows):
-        start -= 1
-    return last[start:]
+    return start
 
 
 def _has_gap(above: Line, below: Line) -> bool:
-    return below[0] - above[0] - "".join(above[1]).count("\n") > 1
+    """Return True if an empty line is between two rows. A row of a CSV file can have several lines."""
+    line, cells = above
+    return below[0] > line + 1 + len(_LINE_END.findall(",".join(cells)))
 
 
 def _is_total(row: Line, above: Line, read_rows: Callable[[], Iterable[Line]]) -> bool:
     """Return True for a row that is called a total and has a column's sum, or that has no label and only sums."""
-    line, cells = row
-    has_label = any(_TOTAL.fullmatch(cell.strip()) for cell in cells)
+    _, cells = row
+    if _is_called_total(cells):
+        return bool(_columns_with_sums(row, read_rows))
+    lacks_label = not cells[0].strip() and bool(above[1][0].strip())
     stands_out = _count_filled(cells) > 1 or _has_gap(above, row)  # one number may be a sum by chance
-    if not has_label and (cells[0].strip() or not above[1][0].strip() or not stands_out):
-        return False
+    return lacks_label and stands_out and len(_columns_with_sums(row, read_rows)) == _count_filled(cells)
+
+
+def _is_called_total(cells: Sequence[str]) -> bool:
+    return any(_TOTAL.fullmatch(cell.strip()) for cell in cells)
+
+
+def _columns_with_sums(row: Line, read_rows: Callable[[], Iterable[Line]]) -> set[int]:
+    """Return the places at which a row has the sum of the rows above it, with either decimal mark."""
+    line, cells = row
     totals = {(place, mark): _number(cell, mark) for place, cell in enumerate(cells) for mark in ".,"}
     sums = {key: 0.0 for key, total in totals.items() if total}
-    for number, other in read_rows() if sums else ():
-        if number < line and not any(_TOTAL.fullmatch(cell.strip()) for cell in other):
+    if not sums:
+        return set()
+    for number, other in read_rows():
+        if number < line and len(other) >= len(cells) and not _is_called_total(other):  # subtotals don't count
             for place, mark in sums:
-                sums[place, mark] += _number(other[place], mark) if place < len(other) else 0
-    summed = {key[0] for key, found in sums.items() if isclose(found, totals[key], rel_tol=1e-4)}
-    return bool(summed) and (has_label or len(summed) == _count_filled(cells))
+                sums[place, mark] += _number(other[place], mark)
+    # A spreadsheet adds up the exact numbers, and saves rounded ones.
+    return {place for (place, mark), found in sums.items() if isclose(found, totals[place, mark], rel_tol=1e-4)}
 
 
 def _number(cell: str, decimal: str) -> float:

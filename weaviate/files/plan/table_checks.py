@@ -1,0 +1,144 @@
+"""Refuses a file whose table may not be laid out as it was read: its header, its last rows, or cells of a sheet.
+
+`sources/table_layout.py` finds the layout. These checks come after the survey, when the columns have their properties.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from weaviate.files.import_report import FileError
+from weaviate.files.sources.file_sources import CellSource, SheetSource
+from weaviate.files.sources.json_records import ROWS_UNDER_IDS, WHOLE
+from weaviate.files.values.column_names import check_names, is_unnamed, is_year
+from weaviate.files.values.conversions import NUMBER_TYPES, shortened
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from weaviate.files.plan.import_plan import ImportPlan
+    from weaviate.files.sources.table_layout import Header
+
+_SHOWN_NAMES = 5
+
+
+def check_table(plan: ImportPlan, properties: Mapping[str, str | None]) -> None:
+    """Raise `FileError` if the import of a file would store what is no row, or no value of its row.
+
+    `properties`: the name of the property of each column.
+    """
+    source = plan.source
+    if not isinstance(source, CellSource):
+        if ROWS_UNDER_IDS in source.notes and None in properties.values():  # renaming the ids would not help
+            raise FileError(ROWS_UNDER_IDS.text, "rows_key", WHOLE)
+        check_names(properties, is_table=False)
+        return
+    _check_names(plan, source.header, properties)
+    if not _is_header_confirmed(plan, properties):
+        _refuse_doubtful_header(plan, source.header, has_properties=bool(properties))
+    _refuse_footer(source)
+    if isinstance(source, SheetSource):
+        _refuse_unsaved_formulas(plan, source)
+        _refuse_merged_numbers(plan, source)
+
+
+def _check_names(plan: ImportPlan, header: Header, properties: Mapping[str, str | None]) -> None:
+    """Raise `FileError` for unusable names. They may be the first values of a table without a header."""
+    years = [name for name in properties if is_year(name) and not plan.names.is_renamed(name)]
+    if all(is_year(str(plan.columns[name].first)) for name in years):  # years above years are values
+        properties = {**properties, **dict.fromkeys(years)}
+    try:
+        _refuse_unnamed(plan, header)
+        check_names(properties, is_table=True)
+    except FileError as error:
+        note = error.note
+        if plan.request.roles.selected or note.option == "columns":
+            raise
+        text = f"if the file has no header, name all its columns with columns= (--columns). Otherwise, {note.text}"
+        raise FileError(text, note.option, note.value) from None
+
+
+def _refuse_unnamed(plan: ImportPlan, header: Header) -> None:
+    """Raise `FileError` if a column has values but no name in the header."""
+    unnamed = [
+        name
+        for name in plan.property_targets()
+        if is_unnamed(name) and plan.columns[name].cells and not plan.names.is_renamed(name)
+    ]
+    if not unnamed:
+        return
+    name = unnamed[0]
+    line = plan.columns[name].first_line
+    text = f"{name} has no name in the header, but {plan.columns[name].first!r} in line {line}"
+    if len(unnamed) > 1:
+        raise FileError(f"{text}. If line {line} is the header, skip the lines before it", "skip_lines", line - 1)
+    if header.rival == line:
+        advice = f"Name the column with rename= (--rename), or if line {line} is the header, skip to it"
+        raise FileError(f"{text}. {advice}", "skip_lines", line - 1)
+    raise FileError(f"{text}. Name the column", "rename", {name: "name"})
+
+
+def _is_header_confirmed(plan: ImportPlan, properties: Mapping[str, str | None]) -> bool:
+    """Return True if an option has chosen the header, or names a column, or a column is a key, vector or property."""
+    if plan.request.options.get("skip_lines") is not None or plan.request.roles.all_columns():
+        return True
+    if plan.names.uuid or plan.vector_columns():
+        return True
+    return any(name in plan.properties or name == "uuid" for name in properties.values())
+
+
+def _refuse_doubtful_header(plan: ImportPlan, header: Header, *, has_properties: bool) -> None:
+    """Raise `FileError` if a later line looks more like the header, or if the header names nothing of the class."""
+    if header.rival:
+        raise FileError(
+            f"line {header.rival} has names above numbers: is it the header, or line {header.line}? "
+            f"Give the number of lines before it, {header.line - 1} or",
+            "skip_lines",
+            header.rival - 1,
+        )
+    if plan.properties and has_properties and plan.source.count:
+        raise FileError(
+            f"line {header.line} has {', '.join(header.names[:_SHOWN_NAMES])}, and names no property of "
+            f"{plan.request.class_name}. If the file has no header, name its columns with columns= (--columns). "
+            "If this is the header, and its columns are new",
+            "skip_lines",
+            header.line - 1,
+        )
+
+
+def _refuse_footer(source: CellSource) -> None:
+    footer = source.footer()
+    if any(len(cells) == len(source.names) for _, cells in footer):  # rows of another width fail by themselves
+        line, cells = footer[0]
+        raise FileError(
+            f"line {line} has {shortened(' '.join(filter(None, cells)))}, which seems to be a total or a note below "
+            "the table. Give the number of such rows, 0 to store them, or",
+            "skip_footer",
+            len(footer),
+        )
+
+
+def _refuse_unsaved_formulas(plan: ImportPlan, source: SheetSource) -> None:
+    """Raise `FileError` for a formula as a library writes it, which would be read as an empty cell."""
+    for name, line in source.unsaved_formulas().items():
+        if plan.targets.get(name):
+            raise FileError(
+                f"{name} has a formula without a saved result in line {line}. Open the file in a spreadsheet and save "
+                "it, or drop the column",
+                "rename",
+                {name: None},
+            )
+
+
+def _refuse_merged_numbers(plan: ImportPlan, source: SheetSource) -> None:
+    """Raise `FileError` for a number in cells that are merged across rows. It may be the amount of each, or of all."""
+    for name, target in plan.property_targets().items():
+        if name in source.merged_cells and target.data_type in NUMBER_TYPES and name != plan.names.uuid:
+            line, cell = source.merged_cells[name]
+            raise FileError(
+                f"{name} is {cell} in line {line} only because that cell is merged with the one above, so a sum would "
+                "count it twice. Unmerge the cells and give each row its own number, import into a class in which "
+                f"{target.name} is a text, or drop the column",
+                "rename",
+                {name: None},
+            )
