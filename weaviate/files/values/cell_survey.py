@@ -23,10 +23,12 @@ from weaviate.files.values.conversions import (
     PLACEHOLDER,
     is_bracketed,
     read_structure,
+    shortened,
 )
 from weaviate.files.values.date_formats import (
     DateShape,
     is_instant,
+    is_iso_day,
     needs_order,
     read_date,
     read_formatted,
@@ -58,6 +60,7 @@ _PLAIN_NUMBERS = re.compile(r"(?:\n(?:-?(?:0|[1-9]\d{0,8})(?:\.\d{1,8})?+)?+)*+"
 
 _PADDED = re.compile(r"\n *0\d+ *\n")
 _BARE_THOUSANDS = re.compile(r"\n *[+-]?[1-9]\d{0,2}\.\d{3} *\n")
+_SHORT_START = re.compile(r"\n\s*\d\d?[/. -]")
 _SHORT_FRACTIONS = (re.compile(r"\.[1-9]\n"), re.compile(r"\.[1-9]0\n"))
 _UNLIKE_A_NUMBER = re.compile(r"[eE]\d|\n\d+(?:(?:\.\d+){3}|(?: \d+)+)\n|[1-9](?:\.?\d){17,}(?<!0)")
 """Finds codes such as 2E10, IP addresses, phone numbers, and more digits than a float holds."""
@@ -83,7 +86,7 @@ class CellSurvey:
         self.name = name
         self.is_new = data_type is None
         self.is_int = data_type == "int"
-        self.needs_proof = proves and self.is_new and not (is_key or "version" in name.lower())
+        self.needs_proof = proves and self.is_new and not (is_sheet or is_key or "version" in name.lower())
         self.null_lines: dict[str, int] = {}
         self.marks: dict[str, Example] = {}
         """The first number with each decimal mark: ".", ",", or "?" for ambiguous."""
@@ -104,11 +107,13 @@ class CellSurvey:
         self._date_order: str | None = options.get("date_order")
         self._date_format: str | None = options.get("date_format")
         self._reads_strings = bool(options.get("detect_types") or self.needs_proof) and not _CODE_COLUMN.search(name)
+        self._reads_dates = (proves or self._date_format is not None) and not is_key  # in the text cells of a sheet
         self._tests: dict[str, Callable[[str], bool]] = {}
         self._number_marks: set[str] = set()  # the decimal marks with which all cells so far are numbers
         if self.is_new and (self._reads_strings or is_sheet or is_pandas_index(name)):
             self._start_detection()
         self._placeholders: dict[str, int] = {}  # the line of each
+        self._stray: Example | None = None  # the cell because of which a column of numbers is a text
         self._short_fractions: set[re.Pattern[str]] = set()
         self._has_fraction = {".": False, ",": False}
         self._has_values = False
@@ -164,7 +169,10 @@ class CellSurvey:
         if self._data_type in _WITH_PLACEHOLDERS and not are_plain:
             self._find_placeholders(lines, cells)
         if self._tests or self._number_marks:
+            may_be_numbers = bool(self._number_marks)
             self._narrow(cells, are_plain=are_plain)
+            if may_be_numbers and not (self._number_marks or self._is_key or _CODE_COLUMN.search(self.name)):
+                self._stray = _stray_among_numbers(lines, cells, is_sheet=self._is_sheet)
         if self.is_date:
             self._find_date_shapes(lines, cells)
 
@@ -193,12 +201,16 @@ class CellSurvey:
             self.padded = next(((line, cell) for line, cell in examples if _PADDED.search(_joined([cell]))), None)
 
     def _find_placeholders(self, lines: Sequence[int], cells: Sequence[str]) -> None:
-        for cell in set(cells) if len(self._placeholders) < 2 else ():
+        if len(self._placeholders) > 1:
+            return
+        for cell in {cell for cell in cells if not cell[:1].isdigit()}:  # none starts with a digit
             text = cell.strip()
             if PLACEHOLDER.fullmatch(text) and text not in NO_VALUES:
                 self._placeholders.setdefault(cell, lines[cells.index(cell)])
 
     def _find_date_shapes(self, lines: Sequence[int], cells: Sequence[str]) -> None:
+        if DateShape.OTHER in self.date_shapes and not _SHORT_START.search(_joined(cells)):
+            return
         for cell in dict.fromkeys(cells):
             text = cell.strip()
             shape = DateShape.OTHER if self._has_given_format(text) else shape_of(text)
@@ -210,6 +222,8 @@ class CellSurvey:
 
     def _may_be_date(self, text: str) -> bool:
         """Return True if a cell is a date in either order. 2004-05 may be a season, and 2004 a number."""
+        if is_iso_day(text):
+            return True
         if len(text) > 4 and self._has_given_format(text):
             return True
         if len(text) < 8 or text.isdigit():
@@ -237,7 +251,7 @@ class CellSurvey:
         texts = [cell for cell in cells if not isinstance(cell, TypedCell)]
         self._has_typed_cells |= len(texts) < len(cells)
         if texts and (self._is_key or not self._reads_strings):
-            kept = {"text[]", "number[]", "date"} if self._date_format and not self._is_key else {"text[]", "number[]"}
+            kept = {"text[]", "number[]", "date"} if self._reads_dates else {"text[]", "number[]"}
             self._tests = {name: test for name, test in self._tests.items() if name in kept}
         for text in texts if self._number_marks else ():
             is_plain = is_number(text, ".") if self._reads_strings else _SHORTEST_NUMBER.fullmatch(text)
@@ -246,7 +260,8 @@ class CellSurvey:
 
     def _narrow(self, cells: Sequence[str], *, are_plain: bool) -> None:
         """Rule out each data type that can't hold all of these cells. `are_plain`: they match `_PLAIN_NUMBERS`."""
-        filled = list(filter(None if are_plain else _is_filled, cells))
+        counts_cells = self._is_sheet or bool(self._number_marks)  # otherwise each distinct cell is enough
+        filled = list(filter(None if are_plain else _is_filled, cells if counts_cells else set(cells)))
         self._has_values |= bool(filled)
         if self._is_sheet:
             self._narrow_sheet(filled)
@@ -266,7 +281,7 @@ class CellSurvey:
         if self.needs_proof and self._has_codes(text, are_plain=are_plain):
             self._number_marks.clear()
         if self._is_sheet and all(map(_is_float, cells)):
-            self._has_fraction["."] |= any(abs(float(cell)) > LARGEST_INT for cell in cells)
+            self._has_fraction["."] |= any(abs(read_float(cell)) > LARGEST_INT for cell in cells)
         elif self._is_sheet or self._is_key:
             self._number_marks.clear()
         for mark in () if self._is_sheet else list(self._number_marks):
@@ -349,12 +364,31 @@ class CellSurvey:
             return Note(
                 f"{self.name} is a text. If {self.quoted('?')} is a number, give its mark, ',' or", "decimal", "."
             )
+        if self._stray:
+            return self._advice_on_stray(*self._stray)
         text = (first or "").strip()
         if needs_order(text):
             return Note(f"{self.name} is a text. If {first} is a date, give its order, dmy or", "date_order", "mdy")
         if shape_of(text) == DateShape.SHORT_YEAR and not self._date_format:
             return Note(f"{self.name} is a text. If {first} is a date, give {short_year_advice(text)}")
         return None
+
+    def _advice_on_stray(self, line: int, cell: str) -> Note:
+        text = f"{self.name} is a text, because line {line} has the text {shortened(cell)}"
+        if PLACEHOLDER.fullmatch(cell.strip()):
+            return Note(f"{text}. If that means no value", "null", cell)
+        return Note(f"{text}. To store numbers, correct that cell, or create the class first")
+
+
+def _stray_among_numbers(lines: Sequence[int], cells: Sequence[str], *, is_sheet: bool) -> Example | None:
+    """Return the first cell that is no number, if most are. In a sheet, that may be a number in a text cell."""
+    filled = [(line, cell) for line, cell in zip(lines, cells, strict=True) if _is_filled(cell)]
+    others = [(line, cell) for line, cell in filled if not any(is_number(cell.strip(), mark) for mark in ".,")]
+    if 2 * len(others) >= len(filled):
+        return None
+    if is_sheet and not others:
+        others = [(line, cell) for line, cell in filled if not isinstance(cell, TypedCell)]
+    return next(iter(others), None)
 
 
 def _joined(cells: Collection[str]) -> str:

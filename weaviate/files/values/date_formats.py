@@ -15,6 +15,7 @@ from weaviate._core.arguments import rfc3339
 from weaviate.files.values.cell_formats import TypedCell
 
 _INSTANT = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)", re.ASCII)
+_ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d", re.ASCII)
 _DAY_AND_TIME = re.compile(r"(.*?\d{4}|\d{4}\S*?)(?:[T,]?\s*(\d\d?:\d\d.*))?", re.IGNORECASE)
 _TIME = re.compile(r"(\d\d?)(:\d\d)(:\d\d)?(?:\.(\d+))?\s*([AP]M)?\s*(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?", re.IGNORECASE)
 _ISO = re.compile(r"(?:\d{4}-\d\d-\d\d|\d{8}|\d{4}-?W\d\d(?:-?\d)?)(?:[Tt _]\d\d.*)?", re.ASCII)
@@ -56,6 +57,19 @@ def is_instant(text: str) -> bool:
     except ValueError:
         return False
     return True
+
+
+@lru_cache(2**13)
+def _is_valid_day(text: str) -> bool:
+    try:
+        return bool(_ISO_DAY.fullmatch(text) and datetime.date.fromisoformat(text))
+    except ValueError:
+        return False
+
+
+def is_iso_day(text: str) -> bool:
+    """Return True for a valid date such as 2024-03-25."""
+    return len(text) == 10 and _is_valid_day(text)
 
 
 def needs_order(text: str) -> bool:
@@ -129,6 +143,8 @@ def read_date(cell: str, order: str | None = None, form: str | None = None) -> s
     `order` is "dmy" or "mdy". It applies to dates such as 03/04/2024. `form` is a format of `strptime`, which is tried
     first.
     """
+    if form is None and is_iso_day(cell):  # a fast path for the most common form
+        return f"{cell}T00:00:00+00:00"
     if _INSTANT.fullmatch(cell):
         return cell
     text = cell.strip()
