@@ -25,8 +25,9 @@ class ColumnSurvey:
     With `drops_uuids`, a column whose first value is a uuid does not become a property, so its type is not inferred.
     """
 
-    def __init__(self, *, is_key: bool, drops_uuids: bool) -> None:
+    def __init__(self, *, is_key: bool, drops_uuids: bool, may_be_vector: bool = False) -> None:
         self.is_key = is_key
+        self._skips_blanks = is_key or may_be_vector  # `csv` reads a missing vector as ""
         self._drops_uuids = drops_uuids
         self.first: Any = None
         self.first_line = 0
@@ -69,7 +70,7 @@ class ColumnSurvey:
     def add(self, values: Sequence[Any]) -> None:
         """Add more values of the column to the survey. CSV and Excel files use `add_cells` instead."""
         if self.first is None:
-            filled = (value for value in values if not (is_blank(value) if self.is_key else value is None))
+            filled = (value for value in values if not (is_blank(value) if self._skips_blanks else value is None))
             self._start(next(filled, None))
         if self.values is not None:
             self.values.add(values)
