@@ -66,8 +66,9 @@ def test_what_a_format_can_t_hold_is_reported(command, options, tmp_path, ending
 
     done = command("export", *options, "--out", tmp_path / f"out.{ending}")
 
+    files = 1 if ending == "parquet" else 2  # the others have their schema beside them
     assert f"object {ID}: {message}" in done.err
-    assert (done.status, len(list(tmp_path.glob("out.*")))) == (status, 1 - status)
+    assert (done.status, len(list(tmp_path.glob("out.*")))) == (status, 0 if status else files)
 
 
 def test_an_export_that_leaves_no_file_claims_no_objects(command, options, tmp_path):

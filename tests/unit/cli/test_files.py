@@ -86,13 +86,16 @@ def test_a_csv_file_takes_its_types_from_the_class(command: Command, library: Pa
     assert second["properties"] == {"title": "12", "published": "2024-01-31T10:00:00.123456789+02:00"}
 
 
-def test_a_csv_file_without_a_class_has_texts(command: Command, library: Path, tmp_path: Path) -> None:
+@pytest.mark.parametrize(("options", "year"), [([], 1999), (["--no-detect-types"], "1999")])
+def test_a_csv_file_without_a_class_has_the_types_of_its_cells(
+    command: Command, library: Path, tmp_path: Path, options: list[str], year: object
+) -> None:
     file = tmp_path / "songs.csv"
     file.write_text("title,year\nSea,1999\n")
 
-    command("import", file, "--class", "Song", "--url", library)
+    command("import", file, "--class", "Song", "--url", library, *options)
 
-    assert [item["properties"] for item in articles(library, "Song")] == [{"title": "Sea", "year": "1999"}]
+    assert [item["properties"] for item in articles(library, "Song")] == [{"title": "Sea", "year": year}]
 
 
 def test_bad_rows_are_reported_with_their_lines(command: Command, library: Path, tmp_path: Path) -> None:
@@ -303,14 +306,14 @@ def test_an_unclear_file_names_the_option(command: Command, library: Path, tmp_p
 
 def test_what_is_not_obvious_is_said(command: Command, library: Path, tmp_path: Path) -> None:
     file = tmp_path / "articles.csv"
-    file.write_text("id,title,word_count\n7,Tides,300\n")
+    file.write_text("id,title,wordCont\n7,Tides,300\n")
 
     done = command("import", file, "--class", "Article", "--url", library)
 
     first, second, summary = done.err.splitlines()
     assert first.startswith("id has no uuids: they are derived from its values, which are stored as sourceId.")
-    assert second.startswith("Article has no property word_count (did you mean wordCount?). New properties are texts.")
-    assert second.endswith(": --detect-types")
+    assert second.startswith("Article has no property wordCont (did you mean wordCount?).")
+    assert second.endswith("wordCont number")
     assert summary.startswith("imported 1 object in ")
 
 
@@ -393,8 +396,8 @@ def test_an_export_for_spreadsheets(command: Command, library: Path, tmp_path: P
         client.batch.import_objects([{"title": title, "rating": -5} for title in titles], "Article")
     options = ("--class", "Article", "--url", library)
 
-    command("export", *options, "--out", tmp_path / "plain.csv")
-    said = command("export", *options, "--out", tmp_path / "excel.csv", "--spreadsheet").err
+    command("export", *options, "--out", tmp_path / "plain.csv", "--raw")
+    command("export", *options, "--out", tmp_path / "excel.csv", "--spreadsheet")
 
     plain, excel = (
         list(csv.DictReader((tmp_path / name).read_text("utf-8").splitlines())) for name in ("plain.csv", "excel.csv")
@@ -402,7 +405,6 @@ def test_an_export_for_spreadsheets(command: Command, library: Path, tmp_path: P
     assert {row["title"] for row in plain} == set(titles)
     assert {row["title"] for row in excel} == {"'=1+1", "'+31 20 1234567", "'-5 degrees", "'@home", "Café"}
     assert {row["rating"] for row in excel} == {"-5"}
-    assert said.count("title gets an apostrophe, which an import would store") == 4
     assert (tmp_path / "excel.csv").read_bytes().startswith(codecs.BOM_UTF8)
 
 

@@ -8,7 +8,7 @@ from tests.unit.files.inputs import Library
 @pytest.fixture
 def books(tmp_path):
     with weaviate.Client(":memory:") as client:
-        client.batch.configure(callback=None)
+        client.batch.configure(callback=None, raise_on_error=False)
         yield Library(client, tmp_path)
 
 

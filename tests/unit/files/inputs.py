@@ -33,7 +33,7 @@ class Library:
     def load(self, objects, **options):
         with warnings.catch_warnings():
             warnings.filterwarnings("ignore", ".* were not stored")
-            result = self.client.batch.import_objects(objects, "Book", **options)
+            result = self.client.batch.import_objects(objects, "Book", raise_on_error=False, **options)
         assert result.read == result.stored + len(result.failed) + result.skipped + result.replaced
         return result
 

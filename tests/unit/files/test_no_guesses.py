@@ -55,7 +55,8 @@ def workbook(books, **sheets):
         ("a.jsonl", '{"_id": {"$oid": "5c"}, "v": {"$date": {"$numberLong": "1000"}}}', {}, ["1970-01-01T00:00:01Z"]),
         ("a.json", json.dumps(PAGE) * 2, {"rows_key": "data.Get"}, [1, 1, 2, 2]),
         ("a.json", '{"v": [{"n": 1}]}', {"rows_key": "."}, [[{"n": 1}]]),
-        ("a.json", '{"v": "Tides", "authors": [{"name": "Ann"}]}', {}, ["Tides"]),
+        ("a.json", '{"v": "Tides", "authors": [{"name": "Ann"}]}', {"rows_key": "."}, ["Tides"]),
+        ("a.jsonl", '{"v": "Tides", "authors": [{"name": "Ann"}]}', {}, ["Tides"]),
     ],
 )
 def test_values_are_kept(books, name, content, options, values):
@@ -80,6 +81,7 @@ def test_values_are_kept(books, name, content, options, values):
         ("a.json", '{"ids": ["a", "b"], "documents": ["c", "d"]}', {}, "the values of each column"),
         ("a.json", '{"v": {"0": "a", "1": "b"}}', {}, 'orient="records"'),
         ("a.json", '{"21645374": {"v": 1}, "16418930": {"v": 2}}', {}, "a row under each key"),
+        ("a.json", json.dumps({f"doc{number}": {"v": number} for number in range(10)}), {}, "a row under each key"),
         ("a.json", '{"17": {"authors": [{"name": "Ann"}]}}', {}, "a row under each key"),
         ("a.json", '[{"v": 1}]\nand more', {}, "line 2 can't be read"),
         ("a.json", '[{"v": 1},', {}, "line 1 can't be read"),
@@ -93,16 +95,11 @@ def test_an_unclear_file_stops_before_the_first_row(books, name, content, option
     assert not books.client.schema.exists("Book")
 
 
-@pytest.mark.parametrize(
-    ("count", "options", "warns"), [(10, {}, True), (9, {}, False), (10, {"rows_key": "."}, False)]
-)
-def test_rows_under_their_ids_are_one_object_with_a_warning(books, recwarn, count, options, warns):
+@pytest.mark.parametrize(("count", "options"), [(9, {}), (10, {"rows_key": "."})])
+def test_nested_objects_are_one_object_if_they_are_few_or_the_user_says_so(books, count, options):
     rows = {f"doc{number}": {"v": number} for number in range(count)}
 
-    result = books.load(books.file("a.json", json.dumps(rows)), **options)
-
-    said = " ".join(str(each.message) for each in recwarn)
-    assert (result.stored, "a row under each key. Save a list of rows" in said) == (1, warns)
+    assert books.load(books.file("a.json", json.dumps(rows)), **options).stored == 1
 
 
 @pytest.mark.parametrize(

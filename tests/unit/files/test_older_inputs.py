@@ -17,7 +17,6 @@ UUID = "41eee1dc-fc64-5e04-ae66-44e5d4bb437d"
         ("a.tsv", "Stock list\nv\tw\na\tb\n", "a"),
         ("a.csv", "Stock of 25.03.2024\nv;w\na;b\n", "a"),
         ("a.csv", f"id,v,w\n{UUID},\\N,b\n", None),
-        ("a.json", '{"v": "Ann", "items": [{"n": 1}]}', "Ann"),
         ("a.json", '{"v": 1, "x": [1, 2], "y": [3, 4]}', 1),
         ("a.json", '[{"v": 1}];', 1),
     ],

@@ -86,7 +86,7 @@ def test_a_given_separator_wins_over_the_line_that_names_one(stored):
     assert stored("stock.csv", "sep=;\ntitle|price\nWaves|12.5\n", separator="|") == [WAVES]
 
 
-def test_excel_files(client, tmp_path, caplog):
+def test_excel_files(client, tmp_path):
     frame = pd.DataFrame(
         {"Title": ["Waves"], "Page Count": [90], "price": [12.5], "printedAt": [pd.Timestamp("2024-03-25")]}
     )
@@ -94,7 +94,7 @@ def test_excel_files(client, tmp_path, caplog):
         frame.to_excel(file, sheet_name="Stock", index=False)
         frame.to_excel(file, sheet_name="Sold", index=False)
 
-    client.batch.import_objects(tmp_path / "books.xlsx", "Novel")
+    client.batch.import_objects(tmp_path / "books.xlsx", "Novel", sheet="Stock")
 
     (novel,) = client.data_object.iterate("Novel")
     assert novel["properties"] == {
@@ -103,7 +103,6 @@ def test_excel_files(client, tmp_path, caplog):
         "price": 12.5,
         "printedAt": "2024-03-25T00:00:00Z",
     }
-    assert "2 sheets, and only the first is read: Stock" in caplog.text
     types = {item["name"]: item["dataType"][0] for item in client.schema.get("Novel")["properties"]}
     assert types == {"title": "text", "pageCount": "int", "price": "number", "printedAt": "date"}
 
@@ -256,15 +255,17 @@ def test_a_beacon_keeps_its_class_although_another_target_has_a_part_of_that_nam
 def test_names_of_columns_become_names_of_properties(stored, caplog):
     rows = stored("a.csv", "Show Number,First-Name,Prénom,URL path,Price (EUR)\n1,Ann,Zoë,/a,5\n", "Show")
 
-    assert rows == [{"showNumber": "1", "firstName": "Ann", "prenom": "Zoë", "urlPath": "/a", "priceEUR": "5"}]
+    assert rows == [{"showNumber": 1, "firstName": "Ann", "prenom": "Zoë", "urlPath": "/a", "priceEUR": 5}]
     assert "'Show Number' as showNumber" in caplog.text
 
 
 def test_new_properties_are_logged_with_similar_ones(stored, caplog):
-    stored("a.csv", "title,is_sold\nWaves,true\n")
+    stored("a.csv", "title,isSolt\nWaves,true\n")
 
-    assert "Book has no property is_sold (did you mean isSold?)" in caplog.text
-    assert "detect_types=True" in caplog.text
+    assert (
+        "Book has no property isSolt (did you mean isSold?). Data types of new properties: isSolt boolean"
+        in caplog.text
+    )
 
 
 def test_types_of_a_new_class(client, stored, caplog):
@@ -302,8 +303,8 @@ def test_types_of_new_properties(client, stored):
     assert client.schema.get("Book")["properties"][-1]["dataType"] == ["int"]
 
 
-def test_columns_of_a_new_class_are_texts(stored):
-    assert stored("a.csv", "count\n7\n", "Parcel") == [{"count": "7"}]
+def test_columns_of_a_new_class_are_texts_on_request(stored):
+    assert stored("a.csv", "count\n7\n", "Parcel", detect_types=False) == [{"count": "7"}]
 
 
 def test_long_keys_keep_their_digits(stored):
@@ -323,16 +324,16 @@ def test_large_numbers_as_servers_write_them(stored, name):
 @pytest.mark.parametrize(
     ("content", "options", "message"),
     [
-        ("title\nCafé\n".encode("cp1252"), {}, r"^line 2 is not UTF-8.*encoding='cp1252'$"),
+        ("title\nCafé\n".encode("cp1252"), {}, r"^line 2 is not UTF-8.*encoding='cp1252' for 'Café'"),
         ("title\n", {"encoding": "utf9"}, "'utf9' is not the name of an encoding"),
         ("title,a,b\n,,\n", {"separator": "--"}, "the separator must be one character"),
         ("title;price\nWaves;1.200\nSalt;4\n", {}, r"price is 1.200 in line 2.*decimal=','$"),
         ("title;price\nWaves;1.2\nSalt;1,5\n", {}, r"decimal point in line 2 \(1.2\).*comma in line 3 \(1,5\)"),
-        ("By,Ann\ntitle,price,pages\nWaves,1,2\nSalt,1,2\n", {}, r"line 1 has 2 cells and line 2 has 3.*skip_lines=1$"),
-        ("Book,,Stock,\ntitle,price,pages,isSold\nWaves,1,2,t\n", {}, r"column 2 has no name.*skip_lines=1$"),
+        ("By,Ann\nname,cost,size\nWaves,1,2\nSalt,1,2\n", {}, r"line 1 has 2 cells and line 2 has 3.*skip_lines=1$"),
+        ("Book,,Stock,\nname,cost,size,sold\nWaves,1,2,t\n", {}, r"column 2 has no name.*skip_lines=1$"),
         ("title,\nWaves,deep\n", {}, r"column 2 has no name in the header, but 'deep' in line 2.*rename="),
         ("Waves,yes,yes\nSalt,no,yes\n", {}, r"line 1 has 'yes' in several columns.*columns=\['name1', 'name2'\]$"),
-        ("名前,ß\na,b\n", {}, r"no property can be called '名前' or 'ß'.*rename="),
+        ("名前,%\na,b\n", {}, r"no property can be called '名前' or '%'.*rename="),
         ("Waves,4\nSalt,5\n", {}, r"'4' can't be the name of a property.*columns=\['name1', 'name2'\]$"),
         (b"PK\x03\x04", {}, "is a ZIP archive: unpack it"),
         ("First Name,firstName\na,b\n", {}, "'First Name' and 'firstName' are both the property firstName"),

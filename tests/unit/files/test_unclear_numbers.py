@@ -1,23 +1,26 @@
 """A number with two meanings, such as 1.250, is read alike by imports and updates, and never in silence."""
 
+from functools import partial
+
 import pandas
 import pytest
 
 from tests.unit.files.inputs import IDS, update, written
+from weaviate.exceptions import BatchError
 from weaviate.util import generate_uuid5
 
 A = IDS[0]
 FIELDS = [{"name": "page", "dataType": ["int"]}, {"name": "weight", "dataType": ["number"]}]
 UNCLEAR = [
     ("stock", "12.000", 12, 12000),
-    ("stock", "1,000", 1000, 1),
-    ("price", "1.250", 1.25, 1250),
+    ("price", "1,250", 1250, 1.25),
     ("sizes", ["12.000"], [12], [12000]),
     ("weights", ["1,250"], [1250], [1.25]),
     ("weights", '["1,250"]', [1250], [1.25]),
     ("meta", {"page": "12.000"}, {"page": 12}, {"page": 12000}),
     ("parts", [{"weight": "1,250"}], [{"weight": 1250}], [{"weight": 1.25}]),
 ]
+LIKELY = [("stock", "1,000", 1000, 1), ("price", "1.250", 1.25, 1250), ("weights", ["1.250"], [1.25], [1250])]
 
 
 @pytest.fixture
@@ -30,7 +33,7 @@ def shop(books):
 
 
 @pytest.mark.parametrize("form", [iter, pandas.DataFrame])
-@pytest.mark.parametrize(("name", "given", "with_points", "with_commas"), UNCLEAR)
+@pytest.mark.parametrize(("name", "given", "with_points", "with_commas"), LIKELY)
 def test_an_update_reads_what_an_import_does_and_says_so(shop, form, name, given, with_points, with_commas, caplog):
     shop.load(form([{"id": IDS[1], name: given}]))
     caplog.clear()
@@ -43,7 +46,28 @@ def test_an_update_reads_what_an_import_does_and_says_so(shop, form, name, given
     assert shop.contents()[A][0][name] == with_commas
 
 
+@pytest.mark.parametrize("call", ["import", "update", "update by a filter"])
 @pytest.mark.parametrize(("name", "given", "with_points", "with_commas"), UNCLEAR)
+def test_a_number_with_two_likely_readings_is_stored_only_with_its_mark(
+    shop, call, name, given, with_points, with_commas
+):
+    rows = [{"id": A, name: given}]
+    write = {
+        "import": partial(shop.client.batch.import_objects, rows, "Book", raise_on_error=True),
+        "update": partial(update, shop, rows, raise_on_error=True),
+        "update by a filter": partial(update, shop, {name: given}, all_objects=True),
+    }[call]
+
+    with pytest.raises((ValueError, BatchError), match="decimal='[.,]'"):
+        write()
+    assert shop.column(name) == [None]
+
+    for mark, stored in (".", with_points), (",", with_commas):
+        write(decimal=mark)
+        assert shop.column(name) == [stored]
+
+
+@pytest.mark.parametrize(("name", "given", "with_points", "with_commas"), LIKELY)
 def test_an_update_by_a_filter_reads_the_same(shop, name, given, with_points, with_commas):
     update(shop, {name: given}, all_objects=True)
     assert shop.column(name) == [with_points]
@@ -74,18 +98,6 @@ def test_a_file_with_commas_between_its_cells_has_decimal_points(shop, caplog):
 
     assert shop.column("price") == [1.125]
     assert "price is 1.125 in line 2, which is read as 1.125" in caplog.text
-
-
-@pytest.mark.parametrize(
-    ("name", "given", "stored"),
-    [("stock", "12.000", 12), ("weights", ["1,250"], [1250]), ("sizes", ["12.000"], [12])],
-)
-def test_an_import_reads_what_releases_did_and_says_so(shop, name, given, stored, caplog):
-    shop.load([{"id": A, name: given}])
-
-    assert shop.column(name) == [stored]
-    assert f"{name} is " in caplog.text
-    assert "decimal=','" in caplog.text
 
 
 def test_a_list_in_a_file_with_decimal_commas_may_have_points(shop):
