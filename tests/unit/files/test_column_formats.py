@@ -39,7 +39,7 @@ def values(books):
         ("date", {"03/04/2024": APRIL, "25/03/2024": MARCH}),
         ("date", {"03.04.2024": APRIL}),
         ("date", dict.fromkeys(["Mar 25 2024", "Monday, March 25, 2024", "Mon, 25 Mar 2024 00:00:00 GMT"], MARCH)),
-        ("date", {"2024.03.25": MARCH, "2024-03": "2024-03-01T00:00:00Z"}),
+        ("date", {"2024.03.25": MARCH, "2024.04.03.": APRIL, "2024-03": "2024-03-01T00:00:00Z"}),
         ("text[]", {"Drama": ["Drama"], "Crime | Drama": ["Crime", "Drama"], "(no genres)": ["(no genres)"], "": None}),
         ("int[]", {"1|2": [1, 2], "3": [3]}),
     ],

@@ -215,6 +215,11 @@ def test_a_legacy_encoding_is_refused_and_the_message_shows_which_spells_the_wor
     assert books.column("name") == [word]
 
 
+def test_the_message_shows_a_word_that_tells_similar_encodings_apart(books):
+    with pytest.raises(ValueError, match=r"^line 2 .*'cp1252' for 'Gdañsk', encoding='cp1250' for 'Gdańsk'"):
+        books.load(books.file("a.csv", "name\nKraków\nGdańsk\n".encode("cp1250")))
+
+
 @pytest.mark.parametrize(("saved", "given"), [("utf-8-sig", "cp1252"), ("utf-16-le", "utf-16-le")])
 def test_only_a_byte_order_mark_wins_over_the_given_encoding(books, saved, given):
     books.load(books.file("a.csv", "一,b\n".encode(saved)), encoding=given, columns=["name", "code"])

@@ -12,6 +12,7 @@ import sys
 import threading
 import time
 import zlib
+from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
 from queue import Empty, Queue
@@ -42,6 +43,8 @@ _OLD_ENCODINGS = ("cp1252", "cp1250", "cp1251", "cp850", "mac_roman", "gbk", "bi
 
 _UNREADABLE = (EOFError, zlib.error, UnicodeDecodeError, MemoryError)
 _UNDECODED = re.compile("[\udc80-\udcff]")
+_LONGEST_WORD = 40
+_WORD = re.compile(rf"[\w\udc80-\udcff]{{1,{_LONGEST_WORD}}}")
 
 
 class InputFile:
@@ -253,9 +256,11 @@ class InputText:
     def _check(self, part: str) -> None:
         """Raise `FileError` if the text contains bytes that could not be decoded."""
         if found := _UNDECODED.search(part):
-            around = part[max(found.start() - 20, 0) : found.end() + 20]
-            word = max(re.findall(r"[\w\udc80-\udcff]+", around), key=lambda each: len(_UNDECODED.findall(each)))
-            raise self._wrong_encoding(self.line + 1 + part.count("\n", 0, found.start()), word)
+            line = self.line + 1 + part.count("\n", 0, found.start())
+            later = part[max(found.start() - _LONGEST_WORD, 0) :][:_READ_AT_ONCE]
+            with suppress(*_UNREADABLE):
+                later += self._text.read(_READ_AT_ONCE)
+            raise self._wrong_encoding(line, _telling_word(later))
 
     def _unreadable(self, error: Exception) -> FileError:
         if isinstance(error, UnicodeDecodeError):
@@ -268,10 +273,27 @@ class InputText:
         """Return the error for invalid bytes. It suggests no encoding, because a wrong one garbles texts in silence."""
         if self._encoding != "UTF-8":
             return FileError(f"line {line} is not {self._encoding}. Give the encoding of the file", "encoding", "utf-8")
-        content = word.encode("utf-8", "surrogateescape")
-        readings = {name: content.decode(name, "replace") for name in _OLD_ENCODINGS}
-        choices = [f"encoding={name!r} for {text!r}" for name, text in readings.items() if "\ufffd" not in text]
+        choices = [f"encoding={name!r} for {text!r}" for name, text in _readings(word).items()]
         return FileError(
             f"line {line} is not UTF-8. Save the file as UTF-8 (in Excel: CSV UTF-8), or give the encoding "
             f"(--encoding) that spells this right: {', '.join(choices)}"
         )
+
+
+def _readings(word: str) -> dict[str, str]:
+    """Return how a word with undecoded bytes is spelled in each old encoding that allows these bytes."""
+    content = word.encode("utf-8", "surrogateescape")
+    readings = {name: content.decode(name, "replace") for name in _OLD_ENCODINGS}
+    return {name: text for name, text in readings.items() if "\ufffd" not in text}
+
+
+def _telling_word(text: str) -> str:
+    """Return the word with undecoded bytes that has the most different readings.
+
+    `Café` is the same in cp1252 and cp1250, so a user who saw only that word could pick the wrong one.
+    """
+    readings = {word: _readings(word) for word in _WORD.findall(text) if _UNDECODED.search(word)}
+    first = next(iter(readings.values()))
+    # A word that was cut inside a character of two bytes would hide the right encoding.
+    whole = [word for word in readings if readings[word].keys() >= first.keys()]
+    return max(whole, key=lambda word: len(set(readings[word].values())))

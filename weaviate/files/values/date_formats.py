@@ -28,7 +28,7 @@ _SHORT_DAY = re.compile(r"(\d\d?)([/.-])(\d\d?)\2(\d{4})", re.ASCII)
 _SHORT_YEAR = re.compile(r"\d\d?([/. -])(\d\d?|[A-Za-z]{3})\1\d\d(?:,? (\d\d?:\d\d)(:\d\d)?( [AP]M)?)?", re.ASCII)
 _WEEKDAY = re.compile(r"(?:Mon|Tues?|Wed(?:nes)?|Thu(?:rs)?|Fri|Sat(?:ur)?|Sun)(?:day)?,? ")
 _DAY_FORMATS = (
-    *("%d.%m.%Y", "%Y/%m/%d", "%Y-%m-%d", "%Y.%m.%d", "%Y-%m"),
+    *("%d.%m.%Y", "%Y/%m/%d", "%Y-%m-%d", "%Y.%m.%d", "%Y.%m.%d.", "%Y-%m"),
     *("%d %b %Y", "%d %B %Y", "%b %d, %Y", "%B %d, %Y", "%b %d %Y", "%B %d %Y", "%d-%b-%Y"),
 )
 """The accepted date formats besides ISO 8601. 03/04/2024 is left out, because it can be in March or in April."""
