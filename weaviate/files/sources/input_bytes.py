@@ -193,7 +193,7 @@ class InputText:
     """
 
     def __init__(self, file: Bytes, encoding: str | None, *, is_strict: bool) -> None:
-        name = json.detect_encoding(file.peek(4)[:4])
+        name: str = json.detect_encoding(file.peek(4)[:4])
         if encoding and name not in _MARKED:
             name = encoding
         try:
@@ -292,7 +292,8 @@ def _telling_word(text: str) -> str:
 
     `Café` is the same in cp1252 and cp1250, so a user who saw only that word could pick the wrong one.
     """
-    readings = {word: _readings(word) for word in _WORD.findall(text) if _UNDECODED.search(word)}
+    words: list[str] = _WORD.findall(text)
+    readings = {word: _readings(word) for word in words if _UNDECODED.search(word)}
     first = next(iter(readings.values()))
     # A word that was cut inside a character of two bytes would hide the right encoding.
     whole = [word for word in readings if readings[word].keys() >= first.keys()]
