@@ -12,6 +12,7 @@ import sys
 import threading
 import time
 import zlib
+from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
 from queue import Empty, Queue
@@ -38,8 +39,12 @@ _MARKED = frozenset({"utf-8-sig", "utf-16", "utf-32"})
 """The names that `json.detect_encoding` returns for a byte-order mark."""
 
 _OLD_ENCODINGS = ("cp1252", "cp1250", "cp1251", "cp850", "mac_roman", "gbk", "big5", "cp932", "cp949")
+"""The encodings in which an error shows a word that is not UTF-8. No file is read in one of them unasked."""
+
 _UNREADABLE = (EOFError, zlib.error, UnicodeDecodeError, MemoryError)
 _UNDECODED = re.compile("[\udc80-\udcff]")
+_LONGEST_WORD = 40
+_WORD = re.compile(rf"[\w\udc80-\udcff]{{1,{_LONGEST_WORD}}}")
 
 
 class InputFile:
@@ -54,6 +59,9 @@ class InputFile:
     def survey(self) -> Bytes:
         """Open the input for the survey, which is the pass before the import."""
         return self.open()
+
+    def extend_survey(self) -> None:
+        """Wait for more input, and let later surveys see it. Does nothing unless `is_cut` is True."""
 
     def open(self) -> Bytes:
         """Open the file, and decompress it if it is gzipped. Raises `FileError` for a ZIP archive."""
@@ -120,6 +128,20 @@ class _PipedInput(InputFile):
         """Return a stream of all of standard input, including the lines that the survey saw."""
         return io.BufferedReader(_QueueStream(self._start, self._chunks, is_complete=not self.is_cut))
 
+    def extend_survey(self) -> None:
+        found = bytearray(self._start)
+        wanted = 2 * len(found)  # each extension is parsed again from the start
+        timeout = None
+        while self.is_cut and len(found) <= wanted:
+            try:
+                chunk = take_from(self._chunks, timeout)
+            except Empty:
+                break
+            self.is_cut = bool(chunk)
+            found += chunk
+            timeout = _SURVEY_SECONDS
+        self._start = bytes(found)
+
     @cached_property
     def _start(self) -> bytes:
         """Read and cache the first lines for the survey. The timeout does not apply until one line is complete."""
@@ -171,7 +193,7 @@ class InputText:
     """
 
     def __init__(self, file: Bytes, encoding: str | None, *, is_strict: bool) -> None:
-        name = json.detect_encoding(file.peek(4)[:4])
+        name: str = json.detect_encoding(file.peek(4)[:4])
         if encoding and name not in _MARKED:
             name = encoding
         try:
@@ -234,9 +256,11 @@ class InputText:
     def _check(self, part: str) -> None:
         """Raise `FileError` if the text contains bytes that could not be decoded."""
         if found := _UNDECODED.search(part):
-            around = part[max(found.start() - 20, 0) : found.end() + 20]
-            word = max(re.findall(r"[\w\udc80-\udcff]+", around), key=lambda each: len(_UNDECODED.findall(each)))
-            raise self._wrong_encoding(self.line + 1 + part.count("\n", 0, found.start()), word)
+            line = self.line + 1 + part.count("\n", 0, found.start())
+            later = part[max(found.start() - _LONGEST_WORD, 0) :][:_READ_AT_ONCE]
+            with suppress(*_UNREADABLE):
+                later += self._text.read(_READ_AT_ONCE)
+            raise self._wrong_encoding(line, _telling_word(later))
 
     def _unreadable(self, error: Exception) -> FileError:
         if isinstance(error, UnicodeDecodeError):
@@ -246,12 +270,31 @@ class InputText:
         return FileError(f"the packed file is damaged after line {self.line}: {error}")
 
     def _wrong_encoding(self, line: int, word: str = "") -> FileError:
+        """Return the error for invalid bytes. It suggests no encoding, because a wrong one garbles texts in silence."""
         if self._encoding != "UTF-8":
             return FileError(f"line {line} is not {self._encoding}. Give the encoding of the file", "encoding", "utf-8")
-        content = word.encode("utf-8", "surrogateescape")
-        readings = {name: content.decode(name, "replace") for name in _OLD_ENCODINGS}
-        choices = [f"encoding={name!r} for {text!r}" for name, text in readings.items() if "\ufffd" not in text]
+        choices = [f"encoding={name!r} for {text!r}" for name, text in _readings(word).items()]
         return FileError(
             f"line {line} is not UTF-8. Save the file as UTF-8 (in Excel: CSV UTF-8), or give the encoding "
             f"(--encoding) that spells this right: {', '.join(choices)}"
         )
+
+
+def _readings(word: str) -> dict[str, str]:
+    """Return how a word with undecoded bytes is spelled in each old encoding that allows these bytes."""
+    content = word.encode("utf-8", "surrogateescape")
+    readings = {name: content.decode(name, "replace") for name in _OLD_ENCODINGS}
+    return {name: text for name, text in readings.items() if "\ufffd" not in text}
+
+
+def _telling_word(text: str) -> str:
+    """Return the word with undecoded bytes that has the most different readings.
+
+    `Café` is the same in cp1252 and cp1250, so a user who saw only that word could pick the wrong one.
+    """
+    words: list[str] = _WORD.findall(text)
+    readings = {word: _readings(word) for word in words if _UNDECODED.search(word)}
+    first = next(iter(readings.values()))
+    # A word that was cut inside a character of two bytes would hide the right encoding.
+    whole = [word for word in readings if readings[word].keys() >= first.keys()]
+    return max(whole, key=lambda word: len(set(readings[word].values())))
