@@ -29,6 +29,11 @@ CHECKPOINT_MARK = "The state of an unfinished `weaviate schema apply`. Run it ag
 CHECKPOINT_UUID = "00000000-0000-4000-8000-000000000001"
 
 
+def checkpoint_class(name: str) -> str:
+    """Return the name of the class that stores the checkpoint for the migration of the class `name`."""
+    return f"{name}_migration"
+
+
 def alias_mark(alias: str, name: str) -> str:
     """Return the mark that says that `schema.apply` made `alias` for the class `name`.
 

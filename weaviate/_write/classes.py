@@ -1,19 +1,21 @@
-"""Rules that give a typed write the class that it declares."""
+"""The rule that gives a typed write the class that it declares, where auto-schema would guess one."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
-from weaviate._core.definitions import properties_by_name
+from weaviate._core.definitions import is_reference, properties_by_name
 from weaviate._server.catalog import Catalog
 from weaviate._write import marks
-from weaviate._write.write import ALL, PATCHES, Rule, declared
+from weaviate._write.write import ALL, PATCHES, Rule, declared, way_to_accept
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
     from weaviate._write.write import Target, Write
     from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
 
 
 def create_declared(target: Target, names: Iterable[str]) -> Flow[bool]:
@@ -21,35 +23,59 @@ def create_declared(target: Target, names: Iterable[str]) -> Flow[bool]:
 
     A class that the client may not read is taken to exist. A patch creates no class, because it has no object.
     """
-    found = yield from target.look_up()
-    if target.model is None or (found.definition is None and (found.may_exist or target.kind in PATCHES)):
+    if target.model is None or target.is_dry:
         return False
+    found = yield from target.look_up()
     wanted = declared(target.model)
-    if found.definition:
-        stored = {item["name"] for item in found.definition.get("properties") or ()}
-        names = [name for name in names if name not in stored and name in properties_by_name(wanted)]
-        if not names:
-            return False
-    from weaviate.migration.additions import create_for_write
-
-    catalog, key = Catalog.of(target.connection), ("not created", target.class_name)
-    if catalog.recall(key).is_current:
+    stored = properties_by_name(found.definition or {})
+    missing = [name for name in names if name not in stored and name in properties_by_name(wanted)]
+    lacks_class = not (found.may_exist or target.kind in PATCHES)
+    if not (lacks_class or (found.definition and missing)) or target.may_not_create:
         return False
     try:
-        is_created = yield from create_for_write(target.connection, wanted, found.definition, names, target.tenant)
+        is_created = yield from _create(target, wanted, missing, lacks_class=lacks_class)
     except UnexpectedStatusCodeException as error:
         if error.status_code not in {403, 404, 405}:
-            error.add_note('To leave the class to auto-schema, use client.with_options(accept=["auto-schema"]).')
+            error.add_note(f"To leave the class to auto-schema, use {way_to_accept(DECLARED_CLASS.name)}.")
             raise
         is_created = False  # auto-schema needs the same permission, and a proxy may hide a class that exists
-    if not is_created:
-        catalog.keep(key, value=True)
-    target.found = None
+    if is_created:
+        target.forget_class()
+    else:
+        Catalog.of(target.connection).keep(("may not create", target.class_name), value=True)
     return is_created
+
+
+def _create(target: Target, wanted: JsonObject, names: Sequence[str], *, lacks_class: bool) -> Flow[bool]:
+    """Create the class, or else its properties `names`. Return False if auto-schema is off.
+
+    An operator who has turned auto-schema off wants no write to change the schema. The server then rejects the write.
+    """
+    from weaviate._server import class_creation, schema_calls  # most programs never need these
+
+    class_name = wanted["class"]
+    if (yield from schema_calls.lacks_auto_schema(class_name, target.tenant)):
+        return False
+    properties = properties_by_name(wanted)
+    if lacks_class:
+        if (yield from class_creation.is_freed_by_migration(class_name)):
+            return True
+        if (yield from class_creation.create_without_references(target.connection, wanted)):
+            class_creation.remember_created(target.connection, [wanted])
+            names = [name for name, item in properties.items() if is_reference(item)]
+    for name in names:
+        try:
+            yield from schema_calls.add_missing_properties(class_name, [properties[name]])
+        except UnexpectedStatusCodeException as error:
+            lacks_target = is_reference(properties[name]) and error.status_code == 422  # a later write adds it
+            if not lacks_target:
+                raise
+    return True
 
 
 def _create_declared(target: Target, write: Write) -> Flow[None]:
     yield from create_declared(target, (name for name, value in write.values.items() if value is not None))
 
 
+# An import calls `create_declared` itself, once for its columns.
 DECLARED_CLASS = Rule("auto-schema", ALL - {"import"}, marks.TYPED, _create_declared)

@@ -1,10 +1,13 @@
-"""One pass over the values of a write, which marks what a rule may care about. Unmarked writes run no rule."""
+"""One pass over the values of a write, which marks what a rule may care about. Unmarked writes run no rule.
+
+A mark is a bit. It may be a false alarm, so each rule looks at the values again.
+"""
 
 from __future__ import annotations
 
 import datetime
 import re
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import orjson
 
@@ -12,67 +15,108 @@ from weaviate._core.arguments import has_rows
 from weaviate.connect.encoding import encode_json
 from weaviate.types import is_mapping
 
-ALWAYS, TYPED, READ, NONE, EMPTY, BLANK, HASH, BIG_INT, FAR_DATE, WHOLE_FLOAT, PLACE, ROWS = (1 << n for n in range(12))
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+
+ALWAYS = 1 << 0
+TYPED = 1 << 1  # the call has a typed class or a typed object
+READ = 1 << 2  # a typed object that was read from a server
+NONE = 1 << 3
+EMPTY = 1 << 4  # an empty list
+BLANK = 1 << 5  # a text that is empty, or only white space
+HASH = 1 << 6  # a text as long as a SHA-256
+BIG_INT = 1 << 7
+FAR_DATE = 1 << 8
+WHOLE_FLOAT = 1 << 9
+PLACE = 1 << 10  # coordinates with a third field
+ROWS = 1 << 11  # a vector that is a list of lists
+SPELLINGS = 1 << 12  # two keys that differ only in case
 
 EXACT = 2**53
+"""Up to this size, a 64-bit float holds every integer."""
+
+_SHORT_LIST = 16
+"""Up to this length, a loop over a list takes less time than a scan of its JSON."""
+
 _IN_JSON = (
     (BLANK, re.compile(rb'[\[,]"(?:[^\x21-\x7e]|\\[a-z])*"[\],]')),
-    (BIG_INT, re.compile(rb"[\[,:]-?\d{16,}[\],}]")),
+    (BIG_INT, re.compile(rb"\d{16}(?<![.\d]\d{16})")),
     (FAR_DATE, re.compile(rb'"(?:0\d|1[0-6]|2[2-9]|[3-9]\d)\d\d-\d\d-\d\dT')),
     (WHOLE_FLOAT, re.compile(rb"\.0[\],}]")),
 )
 
 
-def marks_of(values: Any, vector: Any) -> int:
-    """Return the marks of the properties and the vector of one write. A mark may be a false alarm."""
-    marks = 0
-    for value in values.values():
-        kind = type(value)
-        if kind is str:
-            size = len(value)
-            if size == 64:
-                marks |= HASH
-            elif 19 < size < 36 and value[10] == "T" and not "1678" < value < "2262":
-                marks |= FAR_DATE
-            if not size or value.isspace():
-                marks |= BLANK
-        elif kind is int:
-            if not -EXACT <= value <= EXACT:
-                marks |= BIG_INT
-        elif kind is float:
-            if value.is_integer():
-                marks |= WHOLE_FLOAT
-        elif value is None:
-            marks |= NONE
-        elif isinstance(value, datetime.date):
-            if not 1678 <= value.year < 2262:
-                marks |= FAR_DATE
-        elif kind is not bool:
-            marks |= _marks_of_other(value)
-    if type(vector) is dict and any(each is not None and _may_have_rows(each) for each in vector.values()):
+def marks_of(values: Mapping[str, Any], vector: Any) -> int:
+    """Return the marks of the properties and the argument `vector` of one write."""
+    marks = marks_of_values(values.values())
+    try:
+        if len(set(map(str.lower, values))) < len(values):
+            marks |= SPELLINGS
+    except TypeError:  # sending the write reports a key that is no string
+        pass
+    if vector is not None and _may_have_rows(vector):
         marks |= ROWS
     return marks
 
 
-def _may_have_rows(vector: Any) -> bool:
-    return (type(vector) is list or hasattr(vector, "ndim")) and bool(has_rows(vector))
+def marks_of_values(values: Iterable[Any]) -> int:
+    """Return the marks of some values. Every write passes this loop, so the common types need no call."""
+    marks = 0
+    for value in values:
+        kind = type(value)
+        if kind is str:
+            size = len(value)
+            if not size or value.isspace():
+                marks |= BLANK
+            elif size == 64:
+                marks |= HASH
+            elif 19 < size < 40 and value[10] == "T" and not "1678" < value < "2262":
+                marks |= FAR_DATE
+        elif kind is int:
+            if not -EXACT <= value <= EXACT:
+                marks |= BIG_INT
+        elif kind is float:
+            marks |= WHOLE_FLOAT if value.is_integer() else 0
+        elif kind is not bool:
+            marks |= _marks_of_other(value)
+    return marks
 
 
 def _marks_of_other(value: Any) -> int:
-    """Return the marks of a list, a nested object, or a value such as numpy's, from its JSON."""
+    if value is None:
+        return NONE
+    if type(value) is list and len(value) <= _SHORT_LIST:
+        return marks_of_values(value) if value else EMPTY
+    if isinstance(value, datetime.date):
+        return 0 if 1678 <= value.year < 2262 else FAR_DATE
+    if isinstance(value, str):  # of a subclass, such as numpy's or an enum
+        return marks_of_values([str.__str__(value)])
+    is_place = is_mapping(value) and len(value) > 2 and "latitude" in value
+    marks = PLACE if is_place else 0
+    return marks | (marks_of_values(value.values()) if type(value) is dict else _marks_in_json(value))
+
+
+def _marks_in_json(value: Any) -> int:
+    """Return the marks of a long list, or of a value such as numpy's."""
     try:
-        encoded = encode_json(value if type(value) is list else [value], "")
+        encoded = encode_json([value], "")
     except (TypeError, ValueError):  # sending it raises the error
         return 0
-    if encoded == b"[]":
+    if encoded == b"[[]]":
         return EMPTY
-    marks = PLACE if is_mapping(value) and len(value) > 2 and "latitude" in value else 0
-    for mark, pattern in _IN_JSON:
-        if pattern.search(encoded):
-            marks |= mark
-    return marks
+    return sum(mark for mark, pattern in _IN_JSON if pattern.search(encoded))
+
+
+def _may_have_rows(vector: Any) -> bool:
+    if type(vector) is list:
+        return bool(vector) and type(vector[0]) is not float and bool(has_rows(vector))
+    if type(vector) is dict:
+        return any(map(_may_have_rows, vector.values()))
+    return (type(vector) is tuple or getattr(vector, "ndim", 1) > 1) and bool(has_rows(vector))
 
 
 def plain(value: Any) -> Any:
     """Return a value as the JSON types that the server gets."""
-    return value if type(value) in {str, int, float} else orjson.loads(encode_json(value, "properties"))
+    if type(value) in {str, int, float}:
+        return value
+    return orjson.loads(encode_json(value, "properties"))

@@ -1,8 +1,11 @@
 """Rules for objects that were read, and are written back."""
 
+# These rules run for each object of a block, so they use the private state of a typed object without an import.
+# pyright: reportPrivateUsage=false
+
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import target_of
 from weaviate._core.definitions import UNNAMED, dropped_vectors, module_of, omit, section, vectors_by_name
@@ -13,31 +16,38 @@ from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from weaviate._write.write import Target, Write
+    from weaviate.classes.record import Model
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
+
+
+def _typed(write: Write) -> Model:
+    """Return the typed object of a write that has the mark `READ`."""
+    return cast("Model", write.given)
 
 
 def _is_original(target: Target, write: Write) -> bool:
     """Return True if a typed object is written to the place that it was read from."""
     from weaviate.classes.record_writes import stands_for
 
-    return write.uuid is not None and stands_for(write.given, (target.tenant, write.uuid))
+    return write.uuid is not None and stands_for(_typed(write), (target.tenant, write.uuid))
 
 
 def _refuse_unread_values(target: Target, write: Write) -> Flow[None]:
-    typed: Any = write.given
+    """A whole write lacks the values that the object's module lacks, and those that its query did not select."""
+    typed = _typed(write)
     kind = type(typed).__name__
-    if target.kind == "create" or not _is_original(target, write):  # a copy erases nothing of the original
-        return
     if names := typed._undeclared_names():
         raise Refusal(
             f"this {kind} was read with properties that its module lacks, and would be stored without them: "
-            f"{', '.join(names)}. Use data_object.update or batch.update_objects, or generate the module again"
+            f"{', '.join(names)}. Generate the module again, or change the object with data_object.update or "
+            "batch.update_objects"
         )
-    if typed._complete:
+    if typed._complete or target.kind == "create" or not _is_original(target, write):  # a copy erases nothing
         return
     stored = section((yield from target.stored(write)), "properties")
-    if names := [name for name, value in stored.items() if value not in (None, []) and name not in typed._data]:
+    filled = [name for name, value in stored.items() if value not in (None, [])]
+    if names := [name for name in filled if name not in typed._data]:
         raise Refusal(
             f"this {kind} has only what a query selected, so writing it whole would erase {', '.join(names)}. "
             "Use data_object.update or batch.update_objects"
@@ -57,13 +67,9 @@ def _keep_own_vectors(target: Target, write: Write) -> Flow[None]:
     lacking = write.lacks([name for name, each in known.items() if module_of(each) == "none"], definition)
     if not lacking:
         return
-    vectors = read_vectors(write.given) if is_read else {}
+    vectors = read_vectors(_typed(write)) if is_read else {}
     is_original = is_read and _is_original(target, write)
-    if target.kind == "replace":
-        reads = is_original or not vectors.keys() >= {*lacking}
-    else:
-        reads = is_original and target.kind != "create" and not vectors.keys() >= {*lacking}
-    if reads:
+    if _needs_stored_vectors(target, is_original=is_original, has_all=vectors.keys() >= {*lacking}):
         stored = yield from target.stored(write)
         if stored is UNREADABLE and is_original and not vectors:
             raise Refusal(
@@ -76,10 +82,23 @@ def _keep_own_vectors(target: Target, write: Write) -> Flow[None]:
         write.vector = vector_argument(kept | write.vectors)
 
 
+def _needs_stored_vectors(target: Target, *, is_original: bool, has_all: bool) -> bool:
+    """Return True if a write must look at the stored object. `has_all` says that it was read with its own vectors.
+
+    A replacement of the original always looks, because the stored vectors may be newer than those that were read.
+    """
+    if target.kind == "replace":
+        return is_original or not has_all
+    return target.kind != "create" and is_original and not has_all
+
+
 def _changes_text(write: Write, stored: JsonObject | None) -> bool:
     """Return True if a write changes a stored text, so that a stored vector may not fit it."""
-    texts = {name: old for name, old in section(stored, "properties").items() if isinstance(old, str)}
-    return any(isinstance(new := write.values.get(name), str) and new != old for name, old in texts.items())
+    for name, old in section(stored, "properties").items():
+        new = write.values.get(name)
+        if isinstance(old, str) and isinstance(new, str) and new != old:
+            return True
+    return False
 
 
 UNREAD_VALUES = Rule("erased-values", WHOLE, marks.READ, _refuse_unread_values)
@@ -94,7 +113,10 @@ def _parts(item: Any, path: str = "") -> set[str]:
         return set()
     if "beacon" in item:
         return {target_of(item["beacon"])[0] or ""}
-    return {part for key, value in item.items() for part in (path + key, *_parts(value, f"{path}{key}."))}
+    parts: set[str] = set()
+    for key, value in item.items():
+        parts |= {path + key, *_parts(value, f"{path}{key}.")}
+    return parts
 
 
 def _refuse_partial_lists(target: Target, write: Write) -> Flow[None]:
@@ -102,15 +124,18 @@ def _refuse_partial_lists(target: Target, write: Write) -> Flow[None]:
     from weaviate.classes.record import payload_of, properties_of
     from weaviate.classes.record_writes import partial_lists
 
-    for name in partial_lists(write.given):
-        stored = yield from target.stored(write)
-        items = payload_of(write.given, [name])[name] or []
-        if properties_of(type(write.given))[name].is_reference:
+    typed = _typed(write)
+    for name in partial_lists(typed, for_matches=target.kind == "filter patch"):
+        items = payload_of(typed, [name])[name]
+        if not items:  # the program removes the whole list
+            continue
+        if properties_of(type(typed))[name].is_reference or not is_list(items):
             kept = _parts(items)
         else:  # a new item may have a field that the items that were read lack
-            kept = set.intersection(*map(_parts, items)) if items else set[str]()
+            kept = set[str].intersection(*map(_parts, items))
+        stored = yield from target.stored(write)
         lost = _parts(section(stored, "properties").get(name)) - kept
-        if items and (lost or stored is UNREADABLE):
+        if lost or stored is UNREADABLE:
             raise Refusal(
                 f"{target.class_name}.{name} has only what a query selected, so this update would erase "
                 f"{', '.join(sorted(lost)) or 'the rest'}. Read the object with get_by_id before you change the list"

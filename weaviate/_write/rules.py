@@ -1,25 +1,32 @@
 """The ordered list of the rules for writes. A rule corrects a write or refuses it, and never warns.
 
-Rules that change the schema come last, so that a refused write leaves nothing behind.
+Names and values come first, because they rarely need the stored object. The rules for vectors follow those that change
+values or add vectors. The rule that changes the schema comes last, so that a refused write leaves nothing behind.
 """
 
 from __future__ import annotations
 
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
-from weaviate._write import classes, origins, values, vectors
+from weaviate._core.arguments import check_type
+from weaviate._server.catalog import ClassLookUp
+from weaviate._write import classes, names, origins, values, vectors
 from weaviate._write.marks import ALWAYS, READ, TYPED, marks_of
-from weaviate._write.write import Refusal, Write
+from weaviate._write.write import Refusal, Target, Write, way_to_accept
 from weaviate.types import TypedClass
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Mapping
 
-    from weaviate._write.write import Kind, Rule, Target
+    from weaviate._core.objects import ObjectContent
+    from weaviate._write.write import Kind, Rule
+    from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
 
 RULES: tuple[Rule, ...] = (
+    names.ONE_SPELLING,
     values.ROUNDED_INTEGER,
     values.PLACE_FIELDS,
     values.HASHED_TWICE,
@@ -37,14 +44,19 @@ RULES: tuple[Rule, ...] = (
 )
 
 
-def accepted_rules(names: Iterable[str]) -> frozenset[str]:
-    """Check the argument `accept`."""
-    known = sorted({rule.name for rule in RULES} - {""})
-    if isinstance(names, str):
-        raise TypeError(f"accept must be a list, a string was given: use [{names!r}]")
-    accepted = frozenset(names)
+def words_to_accept(*kinds: Kind) -> list[str]:
+    """Return the names that `accept` takes for these kinds of writes, or for all kinds."""
+    return sorted({rule.name for rule in RULES if rule.name and (not kinds or {*kinds} & {*rule.kinds})})
+
+
+def accepted_rules(accept: Iterable[str]) -> frozenset[str]:
+    """Check the argument `accept`, and return its words."""
+    if isinstance(accept, str):
+        raise TypeError(f"accept must be a list, a string was given: use [{accept!r}]")
+    accepted = frozenset(check_type(word, str, "a word of accept") for word in accept)
+    known = words_to_accept()
     if unknown := accepted.difference(known):
-        raise ValueError(f"accept takes {', '.join(known)}: {min(unknown)!r} was given")
+        raise ValueError(f"accept takes {', '.join(known)}; {min(unknown)!r} was given")
     return accepted
 
 
@@ -53,17 +65,23 @@ def triggers_of(kind: Kind) -> int:
     """Return the marks for which writes of this kind have a rule."""
     triggers = 0
     for rule in RULES:
-        triggers |= rule.triggers if kind in rule.kinds else 0
+        if kind in rule.kinds:
+            triggers |= rule.triggers
     return triggers
 
 
-def marked(kind: Kind, model: object, uuid: str | None, properties: Any, vector: Any, given: Any) -> Write | None:
-    """Return the write if a rule may apply to it, and otherwise None. No request is sent."""
+def marked(kind: Kind, model: object, uuid: str | None, properties: Any, vector: Any, given: object) -> Write | None:
+    """Return the write if a rule may apply to it, and otherwise None. No request is sent.
+
+    `model` is the typed class of the call, if it has one. For the other arguments, see `Write`.
+    """
     if not hasattr(properties, "values"):  # sending it raises the error
         return None
     marks = marks_of(properties, vector) | ALWAYS
     if model is not None:
-        marks |= TYPED | (READ if isinstance(given, TypedClass) and given._origin.was_read else 0)
+        marks |= TYPED
+        if isinstance(given, TypedClass) and cast("Any", given)._origin.was_read:
+            marks |= READ
     return Write(uuid, properties, vector, given, marks) if marks & triggers_of(kind) else None
 
 
@@ -74,5 +92,24 @@ def check(target: Target, write: Write) -> Flow[None]:
             try:
                 yield from rule.run(target, write)
             except Refusal as error:
-                way = f'. If you mean it, use client.with_options(accept=["{rule.name}"])' if rule.name else ""
-                raise Refusal(f"{error}{way}") from None
+                if not rule.name:
+                    raise
+                raise Refusal(f"{error}. If you mean it, use {way_to_accept(rule.name)}") from None
+
+
+def target_of_copy(connection: BaseConnection, definition: JsonObject, source: Target | None = None) -> Target:
+    """Return the class that a copy goes to. Without `source`, return the one that it comes from."""
+    found = ClassLookUp(definition, may_exist=True)
+    return Target(connection, "copy", definition["class"], None, None, found=found, source=source)
+
+
+def refused_copies(target: Target, contents: Mapping[str, ObjectContent]) -> Flow[dict[str, str]]:
+    """Run the rules on the objects of a copy. Return the reason for each uuid that they refuse. They correct none."""
+    refused: dict[str, str] = {}
+    for uuid, content in contents.items():
+        if write := marked("copy", None, uuid, content.properties, None, None):
+            try:
+                yield from check(target, write)
+            except Refusal as error:
+                refused[uuid] = str(error)
+    return refused

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import (
     base_type_of,
     has_filterable_index,
@@ -14,23 +14,33 @@ from weaviate._core.definitions import (
     properties_by_name,
     section,
 )
-from weaviate._core.server_faults import harmed_by_blank_texts, is_far_date
+from weaviate._core.server_faults import BLANK_TEXT_IN_FILTERS, harmed_by_blank_texts, is_far_date
+from weaviate._core.time_to_live import TimeToLive
 from weaviate._core.tokenization import has_blank_text
 from weaviate._write import marks
 from weaviate._write.write import ALL, PATCHES, Refusal, Rule
 from weaviate.connect.floats import json_number
-from weaviate.types import is_list_or_tuple, is_mapping
+from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from weaviate._write.write import Target, Write
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
+_FIRST_WITH_BLOCKMAX = (1, 30)
+
 
 def _is_stored(target: Target, write: Write, name: str) -> Flow[bool]:
-    """Return True if a single write gives an object the value that it has. Refusing that would prevent nothing."""
-    stored = (yield from target.stored(write)) if target.kind in {"replace", *PATCHES} else None
-    return bool(stored) and (stored.get("properties") or {}).get(name) == marks.plain(write.values[name])
+    """Return True if a replacement or patch gives an object the value that it has. A refusal would prevent nothing."""
+    if target.kind != "replace" and target.kind not in PATCHES:
+        return False
+    stored = section((yield from target.stored(write)), "properties")
+    return bool(stored.get(property_name_of(name)) == marks.plain(write.values[name]))
+
+
+# Values that the server would change
 
 
 def _rounded(value: Any, item: JsonObject, path: str) -> Iterator[tuple[str, int]]:
@@ -65,13 +75,14 @@ def _refuse_rounding(target: Target, write: Write) -> Flow[None]:
 
 def _refuse_other_fields(target: Target, write: Write) -> Flow[None]:
     for name, value in write.values.items():
-        if is_mapping(value) and (yield from target.property_of(name)).get("dataType") == ["geoCoordinates"]:
-            for key in value:
-                if key not in {"latitude", "longitude"} and value[key] is not None:
-                    raise Refusal(
-                        f"{target.class_name}.{name} stores only a latitude and a longitude, and would lose {key!r}. "
-                        "Give that a property of its own, or leave it out"
-                    )
+        if not is_mapping(value) or (yield from target.property_of(name)).get("dataType") != ["geoCoordinates"]:
+            continue
+        for key, field in value.items():
+            if key not in {"latitude", "longitude"} and field is not None:
+                raise Refusal(
+                    f"{target.class_name}.{name} stores only a latitude and a longitude, and would lose {key!r}. "
+                    "Give that a property of its own, or leave it out"
+                )
 
 
 def is_blob_hash(value: object) -> bool:
@@ -82,13 +93,14 @@ def is_blob_hash(value: object) -> bool:
 def _keep_hashes(target: Target, write: Write) -> Flow[None]:
     """The server stores only the SHA-256 of a `blobHash`. That hash is valid base64, so it would be hashed again."""
     for name, value in write.values.items():
-        if is_blob_hash(value) and (yield from target.property_of(name)).get("dataType") == ["blobHash"]:
-            if not (target.kind in PATCHES and (yield from _is_stored(target, write, name))):
-                raise Refusal(
-                    f"{target.class_name}.{name} has a hash in place of its blob, and Weaviate would hash it again. "
-                    "Give the blob, or update only the other properties"
-                )
-            write.values = {key: each for key, each in write.values.items() if key != name}
+        if not is_blob_hash(value) or (yield from target.property_of(name)).get("dataType") != ["blobHash"]:
+            continue
+        if not (target.kind in PATCHES and (yield from _is_stored(target, write, name))):
+            raise Refusal(
+                f"{target.class_name}.{name} has a hash in place of its blob, and Weaviate would hash it again. "
+                "Give the blob, or update only the other properties"
+            )
+        write.values = omit(write.values, name)
 
 
 ROUNDED_INTEGER = Rule("rounded-integer", ALL, marks.BIG_INT, _refuse_rounding)
@@ -96,73 +108,116 @@ PLACE_FIELDS = Rule("erased-values", ALL, marks.PLACE, _refuse_other_fields)
 HASHED_TWICE = Rule("hashed-twice", ALL, marks.HASH, _keep_hashes)
 
 
+# Values that harm an index. A copy passes if its source has the same harm, because a refusal would prevent nothing.
+
+
+def _is_harmed_by_blanks(target: Target, name: str) -> Flow[bool]:
+    if not target.has_server_faults:
+        return False
+    release = target.connection.apis.release
+    index: JsonObject = {"usingBlockMaxWAND": release >= _FIRST_WITH_BLOCKMAX}  # as in a new class
+    if definition := (yield from target.look_up()).definition:
+        index = section(definition, "invertedIndexConfig")
+    item = yield from target.property_of(name)
+    return bool(harmed_by_blank_texts({"invertedIndexConfig": index, "properties": [item]}, release))
+
+
 def _keep_out_blanks(target: Target, write: Write) -> Flow[None]:
     """An import leaves a single blank text out, as it does an empty cell of a number. Other writes refuse it."""
-    if not target.has_server_faults:
-        return
-    release = target.connection.apis.release
     for name, value in write.values.items():
-        if not has_blank_text(value):
+        if not (has_blank_text(value) and (yield from _is_harmed_by_blanks(target, name))):
             continue
-        index = {"usingBlockMaxWAND": release >= (1, 30)}  # as in a new class
-        if definition := (yield from target.look_up()).definition:
-            index = section(definition, "invertedIndexConfig")
-        item = yield from target.property_of(name)
-        if not harmed_by_blank_texts({"invertedIndexConfig": index, "properties": [item]}, release):
+        if target.source and (yield from _is_harmed_by_blanks(target.source, name)):
             continue
         if target.kind == "import" and isinstance(value, str) and not _is_required(target, name):
             write.values = omit(write.values, name)
         elif not (yield from _is_stored(target, write, name)):
-            raise Refusal(
-                f"{target.class_name}.{name} has a blank text and the tokenization field, so Weaviate can lose other "
-                "objects from keyword searches. Store None instead, and leave blank texts out of lists. Or create the "
-                'property with "indexSearchable": false'
-            )
+            raise _blank_text_refusal(target, name)
+
+
+def _blank_text_refusal(target: Target, name: str) -> Refusal:
+    harms_filters = BLANK_TEXT_IN_FILTERS.is_in(target.connection.apis.release)
+    searches = "filters and keyword searches" if harms_filters else "keyword searches"
+    other_way = "" if harms_filters else '. Or create the property with "indexSearchable": false'
+    return Refusal(
+        f"{target.class_name}.{name} has a blank text and the tokenization field, so Weaviate can lose other objects "
+        f"from {searches}. Store None instead, and leave blank texts out of lists{other_way}"
+    )
 
 
 def _is_required(target: Target, name: str) -> bool:
+    if target.model is None:
+        return False
     from weaviate.classes.record import properties_of
 
-    item = properties_of(target.model).get(name) if target.model else None
-    return bool(item and item.is_required)
+    item = properties_of(target.model).get(name)
+    return item is not None and item.is_required
+
+
+def _far_date_in(given: Any) -> str | None:
+    """Return the first date in a value or list that the server's index can't compare."""
+    if not marks.marks_of_values([given]) & marks.FAR_DATE:
+        return None
+    value = marks.plain(given)
+    return next(filter(is_far_date, value if is_list_or_tuple(value) else [value]), None)
+
+
+def _harm_of_far_dates(target: Target, name: str) -> Flow[str | None]:
+    """Return what a far date in a property does, and what to store instead. Return None if it does no harm.
+
+    Only an index compares wrongly, so texts, nested dates and dates without an index pass.
+    """
+    if not target.connection.repairs:
+        return None
+    expiry = TimeToLive.of((yield from target.definition()))
+    if expiry and expiry.start == property_name_of(name):  # also in local mode, as for a typed object
+        return "so this object could count as expired, and be deleted at once. Store None for an object that stays"
+    item = yield from target.property_of(name)
+    # Auto-schema makes an unknown property a date with an index.
+    is_indexed = not item or (base_type_of(item) == "date" and (has_filterable_index(item) or has_range_index(item)))
+    if not (is_indexed and target.has_server_faults):
+        return None
+    return "so filters and deletes would match this object by chance. Store None, a date in those years, or a number"
 
 
 def _refuse_far_dates(target: Target, write: Write) -> Flow[None]:
-    """Only an index compares them wrongly, so texts, nested dates and dates without an index pass."""
-    for name, given in write.values.items() if target.has_server_faults else ():
-        if not marks.marks_of({name: given}, None) & marks.FAR_DATE:
+    for name, value in write.values.items():
+        date = _far_date_in(value)
+        harm = (yield from _harm_of_far_dates(target, name)) if date else None
+        if harm is None or (target.source and (yield from _harm_of_far_dates(target.source, name)) == harm):
             continue
-        value = marks.plain(given)
-        far = next(filter(is_far_date, value if is_list_or_tuple(value) else [value]), None)
-        item = (yield from target.property_of(name)) if far else None
-        if item is None or (item and base_type_of(item) != "date"):
-            continue
-        is_indexed = not item or has_filterable_index(item) or has_range_index(item)
-        if is_indexed and not (yield from _is_stored(target, write, name)):
+        if not (yield from _is_stored(target, write, name)):
             raise Refusal(
-                f"{target.class_name}.{name} is {far}. Weaviate compares dates outside the years 1678 to 2261 wrongly, "
-                "so filters and deletes would match this object by chance. Store None, a date in those years, or a "
-                "number"
+                f"{target.class_name}.{name} is {date}. Weaviate compares dates outside the years 1678 to 2261 "
+                f"wrongly, {harm}"
             )
 
 
-BLANK_TEXT = Rule("blank-text", ALL, marks.BLANK, _keep_out_blanks)
-FAR_DATE = Rule("far-date", ALL, marks.FAR_DATE, _refuse_far_dates)
+BLANK_TEXT = Rule("blank-text", ALL | {"copy"}, marks.BLANK, _keep_out_blanks)
+FAR_DATE = Rule("far-date", ALL | {"copy"}, marks.FAR_DATE, _refuse_far_dates)
 
 
-def _whole(value: Any) -> Any:
-    if type(value) is float:
-        return int(value) if value.is_integer() and abs(value) <= marks.EXACT and str(value) != "-0.0" else value
-    if type(value) is list:
-        return [_whole(each) for each in value]
-    return {key: _whole(each) for key, each in value.items()} if type(value) is dict else value
+# Values that one API rejects
 
 
-def _send_whole_floats_as_ints(target: Target, write: Write) -> Flow[None]:
+def _with_ints(value: Any) -> Any:
+    """Return JSON values with an int in place of each whole float that stands for the same number."""
+    if is_list(value):
+        return [_with_ints(each) for each in value]
+    if is_object(value):
+        return {key: _with_ints(each) for key, each in value.items()}
+    is_whole = type(value) is float and value.is_integer() and abs(value) <= marks.EXACT
+    return int(value) if is_whole and str(value) != "-0.0" else value
+
+
+def _send_whole_floats_as_ints(_: Target, write: Write) -> Flow[None]:
     """JSON with `1.0` is rejected for an int, while a message is not. `1` is the same number for any property."""
     yield from ()
-    has_marks = {name: marks.marks_of({name: each}, None) & marks.WHOLE_FLOAT for name, each in write.values.items()}
-    write.values = {name: _whole(marks.plain(each)) if has_marks[name] else each for name, each in write.values.items()}
+    write.values = dict(write.values)
+    for name, value in write.values.items():
+        if marks.marks_of_values([value]) & marks.WHOLE_FLOAT:
+            write.values[name] = _with_ints(marks.plain(value))
 
 
+# Jobs convert each value to the type of its property.
 WHOLE_FLOATS = Rule("", {"create", "replace", "add", "patch"}, marks.WHOLE_FLOAT, _send_whole_floats_as_ints)

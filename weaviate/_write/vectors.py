@@ -28,14 +28,20 @@ if TYPE_CHECKING:
 
 def _refuse_rows(target: Target, write: Write) -> Flow[None]:
     """The server stores the object before its index rejects the rows, and a queue drops the vectors beside them."""
-    known = vectors_by_name((yield from target.definition()))
     for name, vector in write.vectors.items():
-        if known.get(name) and vector is not None and has_rows(vector) and not is_single_row(vector):
-            if not (is_multi_vector(known[name]) or module_of(known[name]).startswith(MULTI_VECTORIZERS)):
-                raise Refusal(
-                    f"{vector_title(name)} of {target.class_name} must be a list of numbers, a list of lists was "
-                    "given: pass one row, such as vectors[0]"
-                )
+        if vector is None or not has_rows(vector) or is_single_row(vector):
+            continue
+        if name == UNNAMED:  # the server would reject the whole request
+            raise Refusal(
+                "vector must be a list of numbers, a list of lists was given: pass one row, such as vectors[0]. "
+                'A multi-vector needs its name, as in {"tokens": vectors}'
+            )
+        settings = vectors_by_name((yield from target.definition())).get(name)
+        if settings and not (is_multi_vector(settings) or module_of(settings).startswith(MULTI_VECTORIZERS)):
+            raise Refusal(
+                f"{vector_title(name)} of {target.class_name} must be a list of numbers, a list of lists was given: "
+                "pass one row, such as vectors[0]"
+            )
 
 
 VECTOR_SHAPE = Rule("", ALL, marks.ROWS, _refuse_rows)
@@ -46,8 +52,9 @@ def _remove_by_batch(target: Target, write: Write) -> Flow[None]:
 
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_put.go#L68
     """
-    definition = (yield from target.look_up()).definition if target.has_server_faults else None
-    if not definition or not (indexed := indexed_vectors(definition)):
+    definition = (yield from target.definition()) if target.has_server_faults else {}
+    indexed = indexed_vectors(definition)
+    if not indexed:
         return
     rules = VectorRules(target.class_name, definition)
     filled = {name: value for name, value in write.values.items() if marks.plain(value) not in (None, "", [])}
@@ -62,21 +69,26 @@ def _remove_by_batch(target: Target, write: Write) -> Flow[None]:
 DEAD_VECTOR = Rule("dead-vector", {"replace"}, marks.ALWAYS, _remove_by_batch)
 
 
-def computed_patch(target: Target, write: Write) -> Flow[tuple[VectorRules, JsonObject] | None]:
+def computed_patch(
+    target: Target, values: JsonObject, vectors: JsonObject
+) -> Flow[tuple[VectorRules, JsonObject] | None]:
     """Return the rules of a class with a vectorizer, and the patch as they take it. Return None for other classes."""
-    if not (target.has_server_faults and target.connection.apis.has_modules and write.values):
+    if not (target.has_server_faults and target.connection.apis.has_modules and values):
         return None
     rules = VectorRules(target.class_name, (yield from target.definition()))
     if not rules.computed:
         return None
-    values = {property_name_of(name): value for name, value in write.values.items()}
-    body = {"properties": values, **vector_fields(write.vectors)}
-    return rules, body | ({"tenant": target.tenant} if target.tenant else {})
+    properties = {property_name_of(name): value for name, value in values.items()}
+    body = {"properties": properties, **vector_fields(vectors)}
+    if target.tenant:
+        body["tenant"] = target.tenant
+    return rules, body
 
 
 def _refuse_kept_text(target: Target, write: Write) -> Flow[None]:
     """The server embeds before it removes. A None for a text that the object lacks removes nothing, and passes."""
-    if not (patch := (yield from computed_patch(target, write))):
+    patch = yield from computed_patch(target, write.values, write.vectors)
+    if patch is None:
         return
     rules, body = patch
     emptied = rules.emptied_vectors(body)

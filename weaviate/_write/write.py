@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
+import re
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from functools import lru_cache, partial
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, cast
 
+from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import UNNAMED, properties_by_name, vectors_by_name
 from weaviate._server.catalog import Catalog, ClassLookUp, look_up_class
 from weaviate._server.error_texts import is_forbidden
 from weaviate._server.listed_vectors import ListedVectors
 from weaviate._server.objects import Pager, get_object
-from weaviate.data.refused_reads import read_with_fallback
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
+from weaviate.search.refused_reads import read_with_fallback
 from weaviate.types import TypedClass, is_mapping
 
 if TYPE_CHECKING:
@@ -24,25 +26,43 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
-Kind: TypeAlias = Literal["create", "replace", "add", "import", "patch", "bulk patch"]
+Kind: TypeAlias = Literal["create", "replace", "add", "import", "patch", "bulk patch", "filter patch", "copy"]
+"""The call that a write comes from. "add" is `add_data_object`, and "copy" is `weaviate copy` or a migration.
+
+"patch" is `data_object.update`. "bulk patch" is a row of `update_objects`, and "filter patch" a match of its filter.
+"""
+
 WHOLE: frozenset[Kind] = frozenset({"create", "replace", "add", "import"})
-PATCHES: frozenset[Kind] = frozenset({"patch", "bulk patch"})
+PATCHES: frozenset[Kind] = frozenset({"patch", "bulk patch", "filter patch"})
 ALL = WHOLE | PATCHES
+"""All kinds whose values a program gives. Those of a copy come from a server, so few rules fit them."""
 
 UNREADABLE: JsonObject = {}
 """Stands for an object that the client may not read."""
 
 _HIDDEN = ClassLookUp(None, may_exist=True)
+_PAGE_SIZE = 500
 
 
-class Refusal(ValueError):  # noqa: N818
+class Refusal(ValueError):
     """A write would lose or change data. The message has the value, the harm and the way out."""
+
+
+def way_to_accept(name: str) -> str:
+    """Return the code that turns a rule off."""
+    return f'client.with_options(accept=["{name}"])'
+
+
+def for_shell(message: str) -> str:
+    """Return the message of a `Refusal` with the option of the commands in place of `way_to_accept`."""
+    return re.sub(r'client\.with_options\(accept=\["([a-z-]+)"\]\)', r"--accept \1", message)
 
 
 @dataclass(slots=True)
 class Write:
-    """One object, before it is encoded. A rule assigns new `values` or a new `vector`: they may be the user's own.
+    """One object, before it is encoded.
 
+    `values` and `vector` may be the user's own objects, so a rule replaces them, and never changes them in place.
     `given` is the user's typed object, model or dict. `vector` has the form of the argument of that name.
     """
 
@@ -54,6 +74,7 @@ class Write:
     as_batch: bool = False
     """True if a replacement must be sent as a batch of one."""
     stored: list[JsonObject | None] | None = None
+    """None until the stored object is read. Then its only item is the result of `Target.stored`."""
 
     @property
     def vectors(self) -> JsonObject:
@@ -92,8 +113,12 @@ class Target:
     model: type[Model] | None
     tenant: str | None
     level: str | None = None
-    found: ClassLookUp | None = field(default=None)
+    found: ClassLookUp | None = None
     """The class, if the caller has looked it up."""
+    is_dry: bool = False
+    """True if the rules must leave the schema alone."""
+    source: Target | None = None
+    """The class that a copy comes from, with the names that its properties have in the copy."""
     gets_vectors_later: bool = False
     """True in an import that names its vectors, because `Embed` runs after the rules."""
     embedded: Mapping[str, str] | None = None
@@ -104,13 +129,32 @@ class Target:
         """True if rules should work around the bugs of real servers."""
         return self.connection.repairs and not self.connection.apis.is_local_mode
 
+    @property
+    def may_not_create(self) -> bool:
+        """True if a write has found within the last minute that it may not create the class or its properties."""
+        return Catalog.of(self.connection).recall(("may not create", self.class_name)).is_current
+
     def look_up(self) -> Flow[ClassLookUp]:
-        """Return the class as the server had it within the last minute, also if it was missing or hidden."""
+        """Return the class as the server had it within the last minute, also if it was hidden."""
         if self.found is None:
-            catalog, key = Catalog.of(self.connection), ("written to", self.class_name)
+            catalog = Catalog.of(self.connection)
+            key = "written to", self.class_name
             known = catalog.recall(key)
-            self.found = known.value if known.is_current else (yield from catalog.learn(key, self._ask(known.value)))
+            if known.is_current and (known.value.may_exist or self._trusts_absence):
+                self.found = known.value
+            else:
+                self.found = yield from catalog.learn(key, self._ask(known.value))
         return self.found
+
+    @property
+    def _trusts_absence(self) -> bool:
+        """Auto-schema creates a missing class unnoticed. But a block must not ask again for each of its objects."""
+        return self.kind == "add" and (self.model is None or self.may_not_create)
+
+    def forget_class(self) -> None:
+        """Make the next `look_up` ask the server."""
+        self.found = None
+        Catalog.of(self.connection).forget(("written to", self.class_name))
 
     def _ask(self, earlier: ClassLookUp | None) -> Flow[ClassLookUp]:
         try:
@@ -127,31 +171,35 @@ class Target:
 
     def property_of(self, name: str) -> Flow[JsonObject]:
         """Return a property as the server has it, or else as the typed class will create it, or else {}."""
-        name = name[:1].lower() + name[1:]
+        name = property_name_of(name)
         found = properties_by_name((yield from self.definition())).get(name)
         return found or properties_by_name(declared(self.model) if self.model else {}).get(name, {})
 
     def stored(self, write: Write) -> Flow[JsonObject | None]:
-        """Return the stored object with its vectors, None if there is none, or `UNREADABLE`."""
+        """Return the result of `read` for a write. All rules share one request."""
         if write.stored is None:
-            write.stored = [(yield from self._read(write.uuid))]
+            write.stored = [(yield from self.read(write.uuid))]
         return write.stored[0]
 
     def read_ahead(self, writes: Collection[Write]) -> Flow[None]:
         """Read the stored objects of many writes by pages. If that is refused, `stored` reads them one by one."""
-        if len(writes) > 1 and (yield from self.look_up()).may_exist:
-            vectors = ListedVectors.of(self.connection, raises=lambda _: False)
-            pager = Pager(self.class_name, self.tenant, 500, vectors=vectors)
-            with suppress(UnexpectedStatusCodeException):
-                listed = yield from pager.listed(sorted({write.uuid or "" for write in writes}), "vector")
-                found = {item["id"]: item for item in listed}
-                for write in writes:
-                    write.stored = [found.get(write.uuid)]
+        uuids = sorted({write.uuid for write in writes if write.uuid})
+        if len(uuids) < 2 or not (yield from self.look_up()).may_exist:
+            return
+        vectors = ListedVectors.of(self.connection, raises=lambda _: False)
+        pager = Pager(self.class_name, self.tenant, _PAGE_SIZE, vectors=vectors)
+        with suppress(UnexpectedStatusCodeException):
+            listed = yield from pager.listed(uuids, "vector")
+            found = {item["id"]: item for item in listed}
+            for write in writes:
+                write.stored = [found.get(write.uuid)]
 
-    def _read(self, uuid: str | None) -> Flow[JsonObject | None]:
-        catalog, key = Catalog.of(self.connection), ("may not read", self.class_name, self.tenant)
+    def read(self, uuid: str | None) -> Flow[JsonObject | None]:
+        """Return the stored object with its vectors, None if there is none, or `UNREADABLE`."""
         if uuid is None or not (yield from self.look_up()).may_exist:
             return None
+        catalog = Catalog.of(self.connection)
+        key = "may not read", self.class_name, self.tenant
         if catalog.recall(key).is_current:
             return UNREADABLE
         try:
@@ -166,11 +214,10 @@ class Target:
             return UNREADABLE
 
 
-def model_of(data_object: object, class_name: object) -> Any:
+def model_of(data_object: object, class_name: object) -> type[Model] | None:
     """Return the typed class of a call, or None."""
-    if isinstance(data_object, TypedClass):
-        return type(data_object)
-    return class_name if isinstance(class_name, type) and issubclass(class_name, TypedClass) else None
+    kind = type(data_object) if isinstance(data_object, TypedClass) else class_name
+    return cast("type[Model]", kind) if isinstance(kind, type) and issubclass(kind, TypedClass) else None
 
 
 @lru_cache(maxsize=1000)

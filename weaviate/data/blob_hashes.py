@@ -3,8 +3,7 @@
 The server takes a blob for such a property, and stores and returns only its SHA-256 hash. That hash is valid base64. So
 if a program writes it back, the server takes it for a new blob, and the hash of the real blob is lost.
 
-The rule "hashed-twice" refuses that. A bulk update leaves the hash out, which keeps the stored one. It warns,
- unless the hash is known to be the one that was read: the program may have meant to store another.
+The rule "hashed-twice" refuses that. An update by a filter does not send the hashes that its object was read with.
 """
 
 from __future__ import annotations
@@ -20,15 +19,6 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from weaviate.classes.record import Model
-
-
-def hash_warning(name: str, *, is_left_out: bool = False) -> str:
-    """Return the warning that a write has a hash for the `blobHash` property `name`."""
-    effect = "the update leaves it out" if is_left_out else "Weaviate hashes it again"
-    return (
-        f"{name} has a hash in place of its blob, and {effect}. "
-        "Give the blob, or update only the other properties, which keeps the stored hash."
-    )
 
 
 def unchanged_hashes(typed: Model) -> list[str]:

@@ -1,10 +1,11 @@
 """Keeps `update` from replacing a program's own vectors in a class that has a vectorizer.
 
 With tenants or named vectors, the server embeds again although no source changes. Sending the stored vector back would
-prevent that, but it takes a read, and can undo the vector of another writer. So it is done only where it is needed.
+prevent that, but it can undo the vector of another writer. So it is done only in a class that needs it.
 
-An index holds the vectors of one model. So one update in a minute shows for the whole class whether the server's
-vector is the stored one. If it is, other updates are plain patches.
+Nothing shows who has computed a stored vector, and one class can have both kinds. So such an update reads its object,
+sends the plain patch, and reads again. If the vector has changed, the update restores it, and later updates of the
+class send the stored vectors along. An object whose vectors the client has just seen computed gets the patch alone.
 """
 
 from __future__ import annotations
@@ -17,15 +18,16 @@ from weaviate._core.objects import vector_fields, vectors_of
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import is_wrong_vector_length
 from weaviate._write.vectors import computed_patch
-from weaviate._write.write import Write
+from weaviate.data.computed_objects import ComputedObjects
 from weaviate.data.kept_vectors import Update
 from weaviate.data.objects import update_object
 from weaviate.data.vector_notices import ignored_sources, log_each_once
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Collection, Mapping
 
+    from weaviate._write.vector_rules import VectorRules
     from weaviate._write.write import Target
     from weaviate.connect.flow import Flow
     from weaviate.data.object_origin import Sent
@@ -39,47 +41,67 @@ def update_one(
     target: Target, body: JsonObject, references: Mapping[str, list[JsonObject]], sent: Sent | None
 ) -> Flow[None]:
     """Send the patch of `data_object.update`."""
-    apis, level = target.connection.apis, target.level
-    plain = update_object(apis, body, references, level, sent)
-
-    def write() -> Write:
-        return Write(body["id"], body["properties"], vectors_of(body), None, 0)
-
-    if not (patch := (yield from computed_patch(target, write()))):
-        return (yield from plain)
+    apis = target.connection.apis
+    patch = yield from computed_patch(target, body["properties"], vectors_of(body))
+    if patch is None:
+        yield from update_object(apis, body, references, target.level, sent)
+        return
     rules, named = patch
     log_each_once(ignored_sources(rules, named, apis.release))
+    update = Update(apis, body | {"properties": named["properties"]}, references, target.level, sent, {})
     needless = rules.needless_vectors(named, apis.release)
-    catalog, key = Catalog.of(target.connection), ("has own vectors", target.class_name, *needless)
-    known = catalog.recall(key)
-    if not needless or (known.is_current and not known.value):
-        return (yield from plain)
-    before = (yield from target.stored(write())) or {}
-    if not vectors_of(before).keys() & needless:
-        return (yield from plain)
-    update = Update(apis, body | {"properties": named["properties"]}, references, level, sent, {})
-    if known.value:
-        return (yield from update.send_with_vectors(rules, before, needless))
+    is_at_risk = bool(ComputedObjects.of(apis).unknown(body, needless))
+    before = (yield from target.read(body["id"])) if is_at_risk else None
+    if before and vectors_of(before).keys() & needless:
+        yield from _send_and_keep(target, update, rules, before, needless)
+    else:
+        yield from update_object(apis, body, references, target.level, sent)
+
+
+def _send_and_keep(
+    target: Target, update: Update, rules: VectorRules, before: JsonObject, names: Collection[str]
+) -> Flow[None]:
+    """Patch the object `before`, and keep its vectors `names`, which the server would compute again."""
+    catalog = Catalog.of(target.connection)
+    key = "has own vectors", target.class_name, *names
+    if catalog.recall(key).value:  # of any age, because sending a vector along loses none
+        yield from update.send_with_vectors(rules, before, names)
+        return
     try:
-        yield from plain
+        yield from update.send_plain()
     except UnexpectedStatusCodeException as error:
-        if not is_wrong_vector_length(str(error)):
+        if not is_wrong_vector_length(str(error)):  # else the index has the vectors of another model
             raise
         catalog.keep(key, value=True)
-        return (yield from update.send_with_vectors(rules, before, needless))
-    after = (yield from target.stored(write())) or {}
-    old, new = vectors_of(before), vectors_of(after)
-    comparable = (old.keys() & new.keys() & {*needless}) - rules.outdated(section(after, "properties"), before)
+        yield from update.send_with_vectors(rules, before, names)
+        return
+    if (yield from _restore(target, update.body, rules, before, names)):
+        catalog.keep(key, value=True)
+
+
+def _restore(
+    target: Target, body: JsonObject, rules: VectorRules, before: JsonObject, names: Collection[str]
+) -> Flow[bool]:
+    """Restore those of the vectors `names` that the patch `body` has replaced. Return True if there were any."""
+    apis = target.connection.apis
+    after = (yield from target.read(body["id"])) or {}
+    old = vectors_of(before)
+    new = vectors_of(after)
+    outdated = rules.outdated(section(after, "properties"), before)  # another writer has changed their texts
+    comparable = [name for name in names if name in old and name in new and name not in outdated]
     replaced = {name: old[name] for name in comparable if _differ(old[name], new[name])}
-    if comparable:
-        catalog.keep(key, value=bool(replaced))
-    if replaced:
-        computed = {name: vector for name, vector in new.items() if name in rules.computed}
-        place = omit(body, "vector", "vectors") | {"properties": {}}
-        yield from update_object(apis, place | vector_fields(computed | replaced), {}, level)
+    if not replaced:
+        ComputedObjects.of(apis).note(body, comparable)
+        return False
+    # The server would compute each vector that this patch lacks.
+    computed = {name: vector for name, vector in new.items() if name in rules.computed}
+    without_values = omit(body, "vector", "vectors") | {"properties": {}}
+    yield from update_object(apis, without_values | vector_fields(computed | replaced), {}, target.level)
+    return True
 
 
 def _differ(old: list[Any], new: list[Any]) -> bool:
+    """Return True if two vectors or multi-vectors can't be embeddings of one text by one model."""
     if len(old) != len(new):
         return True
     if isinstance(old[0], list):

@@ -15,7 +15,7 @@ from functools import partial
 from typing import TYPE_CHECKING, TypeVar
 from uuid import uuid4
 
-from weaviate._core.marks import CHECKPOINT_UUID
+from weaviate._core.marks import CHECKPOINT_UUID, checkpoint_class
 from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
 from weaviate._server.objects import get_object
@@ -23,7 +23,6 @@ from weaviate.connect.flow import Blocking, Detached, Pause
 from weaviate.connect.retry import RetryPolicy
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.migration.checkpoints import (
-    checkpoint_class,
     create_record,
     has_checkpoint_class,
     read_record,

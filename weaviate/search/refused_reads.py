@@ -1,16 +1,16 @@
 """Fallbacks for reads that the REST API refuses to an API key with limited permissions.
 
-A key that may read only data, and no class definitions, gets its vectors here. `tenant_list.py` has the fallback for
-lists.
+A key that may read only data, and no class definitions, gets its vectors here. `data/tenant_list.py` has the fallback
+for lists.
 """
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
-from weaviate._core.definitions import UNNAMED
 from weaviate._server.catalog import ClassNotLoadedError
 from weaviate._server.error_texts import RACES, is_forbidden
+from weaviate.connect.floats import read_floats
 from weaviate.connect.message_api import RefusedCall
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
 
@@ -71,20 +71,37 @@ def read_with_fallback(
 
 
 def _search_vectors(connection: BaseConnection, item: JsonObject, tenant: str | None) -> Flow[JsonObject | None]:
-    """Fetch `item` over the message API, with all its vectors and no properties.
+    """Fetch the vectors and the update time of `item` over the message API.
 
     Return None if the object is not found, or if the message API is unavailable.
     """
-    from weaviate.data.arrow_columns import ArrowColumns, unpacked  # other reads need no messages
-    from weaviate.data.object_messages import search_objects
+    from weaviate.connect.fallback import Fallback  # other reads need no messages
     from weaviate.search.filters import uuid_filter
+    from weaviate.search.replies import packed_vector, search
 
-    which: messages.SearchRequest = {
+    if not connection.apis.has_messages:
+        return None
+    message: messages.SearchRequest = {
+        "uses127Api": True,
         "collection": item["class"],
         "tenant": tenant or "",
         "filters": uuid_filter([item["id"]]),
         "limit": 1,
+        "properties": {"nonRefProperties": []},
+        # The server returns the named vectors along with the unnamed vector.
+        "metadata": {"uuid": True, "lastUpdateTimeUnix": True, "vector": True},
     }
-    all_vectors = ArrowColumns([], [UNNAMED])  # the server returns the named vectors along with the unnamed vector
-    _, found = yield from search_objects(connection.apis, item["class"], all_vectors, which)
-    return unpacked(found)[0] if found else None
+    _, reply = yield from Fallback.attempt(connection.apis, search(message))
+    if reply is None or not reply["results"]:
+        return None
+    metadata = reply["results"][0].metadata
+    found: JsonObject = {"lastUpdateTimeUnix": metadata.get("lastUpdateTimeUnix", 0)}
+    if "vectorBytes" in metadata:
+        found["vector"] = read_floats(metadata["vectorBytes"])
+    if metadata["vectors"]:
+        found["vectors"] = {vector["name"]: _unpacked(packed_vector(vector)) for vector in metadata["vectors"]}
+    return found
+
+
+def _unpacked(vector: bytes | list[bytes]) -> list[Any]:
+    return read_floats(vector) if isinstance(vector, bytes) else [read_floats(row) for row in vector]
