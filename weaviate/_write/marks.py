@@ -48,11 +48,14 @@ _IN_JSON = (
 
 def marks_of(values: Mapping[str, Any], vector: Any) -> int:
     """Return the marks of the properties and the argument `vector` of one write."""
-    marks = marks_of_values(values.values())
+    try:
+        marks = marks_of_values(values.values())
+    except RecursionError:  # sending the write reports a value that contains itself
+        return 0
     try:
         if len(set(map(str.lower, values))) < len(values):
             marks |= SPELLINGS
-    except TypeError:  # sending the write reports a key that is no string
+    except TypeError:  # it also reports a key that is no string
         pass
     if vector is not None and _may_have_rows(vector):
         marks |= ROWS

@@ -38,7 +38,8 @@ RULES: tuple[Rule, ...] = (
     origins.PARTIAL_LISTS,
     origins.OWN_VECTORS,
     vectors.DEAD_VECTOR,
-    vectors.STALE_VECTOR,
+    vectors.KEPT_TEXT,
+    vectors.EMPTIED_VECTOR,
     vectors.KEPT_EMBEDDING,
     classes.DECLARED_CLASS,
 )

@@ -18,7 +18,7 @@ from weaviate._core.objects import vector_fields, vectors_of
 from weaviate._core.uuids import is_blank
 from weaviate._write import marks
 from weaviate._write.vector_rules import VectorRules, indexed_vectors
-from weaviate._write.write import ALL, UNREADABLE, Refusal, Rule
+from weaviate._write.write import ALL, PATCHES, UNREADABLE, Refusal, Rule
 
 if TYPE_CHECKING:
     from weaviate._write.write import Target, Write
@@ -91,8 +91,7 @@ def _refuse_kept_text(target: Target, write: Write) -> Flow[None]:
     if patch is None:
         return
     rules, body = patch
-    emptied = rules.emptied_vectors(body)
-    if not (emptied or rules.keeps_removed_text(body)):
+    if not rules.keeps_removed_text(body):
         return
     stored = yield from target.stored(write)
     texts = section(stored, "properties")
@@ -103,15 +102,24 @@ def _refuse_kept_text(target: Target, write: Write) -> Flow[None]:
                 f"Weaviate would remove {target.class_name}.{name} but keep it in the vector, so searches would still "
                 "find the object by it. Use batch.update_objects, which takes it out, or pass vector="
             )
-    for name in emptied:
-        if name in vectors_of(stored or {}):
+
+
+def _refuse_emptied_vector(target: Target, write: Write) -> Flow[None]:
+    """The server deletes a named vector whose last text becomes empty, but not from its index."""
+    patch = yield from computed_patch(target, write.values, write.vectors)
+    if patch is None:
+        return
+    rules, body = patch
+    for name in rules.emptied_vectors(body):
+        if name in vectors_of((yield from target.stored(write)) or {}):
             raise Refusal(
                 f"Weaviate would delete the vector {name} of {target.class_name} but leave it in the index, where it "
                 "spoils searches. Set its texts to None with batch.update_objects"
             )
 
 
-STALE_VECTOR = Rule("stale-vector", {"patch"}, marks.NONE | marks.BLANK | marks.EMPTY, _refuse_kept_text)
+KEPT_TEXT = Rule("stale-vector", {"patch"}, marks.NONE, _refuse_kept_text)
+EMPTIED_VECTOR = Rule("stale-vector", PATCHES, marks.BLANK | marks.EMPTY, _refuse_emptied_vector)
 
 
 def _refuse_kept_embedding(target: Target, write: Write) -> Flow[None]:

@@ -151,6 +151,11 @@ class Target:
         """Auto-schema creates a missing class unnoticed. But a block must not ask again for each of its objects."""
         return self.kind == "add" and (self.model is None or self.may_not_create)
 
+    def skip_look_up(self) -> None:
+        """Make `look_up` send no request. A class that the client has not read lately then counts as hidden."""
+        known = Catalog.of(self.connection).recall(("written to", self.class_name))
+        self.found = self.found or (known.value if known.is_current else _HIDDEN)
+
     def forget_class(self) -> None:
         """Make the next `look_up` ask the server."""
         self.found = None

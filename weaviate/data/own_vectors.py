@@ -10,6 +10,7 @@ class send the stored vectors along. An object whose vectors the client has just
 
 from __future__ import annotations
 
+from datetime import date
 from math import dist, hypot
 from typing import TYPE_CHECKING, Any
 
@@ -42,6 +43,8 @@ def update_one(
 ) -> Flow[None]:
     """Send the patch of `data_object.update`."""
     apis = target.connection.apis
+    if not (target.tenant or any(map(_may_be_text, body["properties"].values()))):
+        target.skip_look_up()  # the server embeds nothing, so the class would only decide on a line in the log
     patch = yield from computed_patch(target, body["properties"], vectors_of(body))
     if patch is None:
         yield from update_object(apis, body, references, target.level, sent)
@@ -56,6 +59,10 @@ def update_one(
         yield from _send_and_keep(target, update, rules, before, needless)
     else:
         yield from update_object(apis, body, references, target.level, sent)
+
+
+def _may_be_text(value: object) -> bool:
+    return not (value is None or isinstance(value, (int, float, date)))
 
 
 def _send_and_keep(

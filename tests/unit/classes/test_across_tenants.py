@@ -4,6 +4,7 @@ import pytest
 
 from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Journal
+from weaviate.exceptions import BatchError
 
 REFUSAL = "belongs to the tenant 'anna', the call is for 'ben'"
 READS = {
@@ -44,10 +45,10 @@ def titles(client, tenant):
 
 
 def test_the_client_of_another_tenant_neither_updates_nor_imports(ben, of_anna):
-    with pytest.warns(UserWarning, match=REFUSAL):
+    with pytest.raises(BatchError, match=REFUSAL):
         ben.batch.update_objects("Journal", [of_anna], upsert=True)
     for rows in [of_anna], iter([of_anna]):
-        with pytest.warns(UserWarning, match=REFUSAL):
+        with pytest.raises(BatchError, match=REFUSAL):
             ben.batch.import_objects(rows, "Journal")
 
     assert (titles(ben, "anna"), titles(ben, "ben")) == (["anna"], ["ben"])

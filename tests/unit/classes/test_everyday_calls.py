@@ -151,16 +151,22 @@ def test_names_of_released_versions_and_annotations_work_at_run_time():
     assert TypedGet[Article].__args__[0] is AsyncTypedGet[Article].__args__[0] is Article
 
 
-@pytest.mark.parametrize(
-    "add", [lambda batch, item: batch.add_data_object(item), lambda batch, item: batch.import_objects([item], Category)]
-)
-def test_a_batch_warns_before_it_copies_an_object_that_was_read(client, add):
+def test_a_batch_warns_before_it_copies_an_object_that_was_read(client):
     (read,) = client.data_object.iterate(Category)
 
     with client.batch as batch, pytest.warns(UserWarning, match=r"new object.*data_object\.update"):
-        add(batch, read)
+        batch.add_data_object(read)
 
     assert len(client.query.get(Category).do()) == 2
+
+
+def test_an_import_refuses_to_copy_an_object_that_was_read(client):
+    (read,) = client.data_object.iterate(Category)
+
+    with pytest.raises(ValueError, match=r"stored again under a new uuid.*batch\.update_objects"):
+        client.batch.import_objects([read], Category)
+
+    assert len(client.query.get(Category).do()) == 1
 
 
 def test_replace_keeps_own_vectors_and_lets_vectorizers_make_theirs(client):

@@ -8,7 +8,7 @@ from tests.typing import typed_library
 from tests.typing.typed_library import Article, Author
 from weaviate.classes import any_of, extra_properties, with_extra_properties
 from weaviate.display import AnswerTable
-from weaviate.exceptions import QueryKeyError, QueryValueError, WeaviateQueryError
+from weaviate.exceptions import BatchError, QueryKeyError, QueryValueError, WeaviateQueryError
 from weaviate.warnings import WeaviateWarning
 
 
@@ -67,9 +67,10 @@ def test_a_list_that_contains_itself_fails_only_its_own_row(client):
     endless.append(endless)
     rows = [with_extra_properties(Article(), {"path": path}) for path in (endless, ["Tides"])]
 
-    with pytest.warns(WeaviateWarning, match="contains itself"):
-        result = client.batch.import_objects(rows, Article)
+    with pytest.raises(BatchError, match="contains itself") as raised:
+        client.batch.import_objects(rows, Article)
 
+    result = raised.value.result
     assert (result.stored, [item.index for item in result.failed]) == (1, [0])
 
 

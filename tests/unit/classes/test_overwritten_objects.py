@@ -1,10 +1,11 @@
-"""A batch that replaces a stored object with less than it may have says so in the log, and gives no warning."""
+"""An object that was read and is written back whole keeps its own vectors, and erases no value unasked."""
 
 import pytest
 
 import weaviate
 from tests.support.definitions import TWO, stored, typed
 from tests.support.tools import generated_module
+from weaviate.exceptions import BatchError
 from weaviate.util import generate_uuid5
 from weaviate.warnings import WeaviateWarning
 
@@ -37,67 +38,64 @@ def overwrite(client, objects, vector=None):
             batch.add_data_object(each, uuid=each.uuid, vector=vector)
 
 
-def test_erased_vectors_are_logged_once(client, desk, caplog):
+def test_objects_that_were_read_without_their_vectors_keep_them(client, desk):
     overwrite(client, client.data_object.iterate(desk.Ticket))
 
-    [line] = caplog.messages
-    assert "Ticket objects that were read, and erases their vectors, if" in line
-    assert "update_objects" in line
+    assert list(stored(client, "Ticket", "vector").values()) == [[1, 0], [1, 0]]
 
 
-def test_each_client_logs_for_itself(client, ticket, caplog):
-    with weaviate.Client(":memory:") as other:
-        overwrite(client, [ticket])
-        overwrite(other, [ticket])
+def test_a_selection_does_not_erase_the_other_properties(client, desk):
+    before = stored(client, "Ticket")
 
-    assert caplog.text.count("erases their vectors") == 2
+    with pytest.raises((ValueError, BatchError), match="would erase longText"):
+        overwrite(client, client.query.get(desk.Ticket, [desk.Ticket.key]).do(), vector=[0, 1])
 
-
-def test_each_selection_logs_the_properties_that_it_lacks(client, desk, caplog):
-    overwrite(client, client.query.get(desk.Ticket).do(), vector=[0, 1])
-    overwrite(client, client.query.get(desk.Ticket, [desk.Ticket.key]).do(), vector=[0, 1])
-
-    first, second = caplog.messages
-    assert "erases their scan, if" in first
-    assert "erases their long_text, scan, if" in second
+    assert stored(client, "Ticket") == before
 
 
-@pytest.mark.parametrize(("options", "is_logged"), [({}, True), ({"if_exists": "skip"}, False)])
-def test_an_import_by_key_logs_it_unless_it_skips_the_object(client, desk, ticket, caplog, options, is_logged):
+@pytest.mark.parametrize("options", [{}, {"if_exists": "skip"}])
+def test_an_import_by_key_keeps_the_vector(client, desk, ticket, options):
     client.batch.import_objects([ticket], desk.Ticket, uuid=desk.Ticket.key, **options)
 
-    assert ("erases their vectors" in caplog.text) == is_logged
+    assert stored(client, "Ticket", "vector")[FIRST] == [1, 0]
 
 
-def test_a_whole_object_with_its_vector_logs_nothing(client, ticket, caplog):
-    overwrite(client, [ticket], vector=[0, 1])
+@pytest.mark.parametrize(("vector", "expected"), [([0, 1], [0, 1]), ([], None)])
+def test_a_given_vector_wins_and_an_empty_one_removes_the_stored_one(client, ticket, vector, expected):
+    overwrite(client, [ticket], vector=vector)
 
-    assert caplog.messages == []
-
-
-def test_a_harmless_overwrite_does_not_silence_a_later_one(client, ticket, caplog):
-    overwrite(client, [ticket], vector=[0, 1])
-    overwrite(client, [ticket])
-
-    assert "erases their vectors" in caplog.text
+    assert client.data_object.get_by_id(FIRST, class_name="Ticket", with_vector=True).get("vector") == expected
 
 
-def test_a_class_with_a_vectorizer_loses_no_vector(desk, caplog):
-    with weaviate.Client(":memory:", vectorizer=lambda texts: [[1, 0] for _ in texts]) as client:
+def test_a_vectorizer_embeds_a_changed_text_again(desk):
+    with weaviate.Client(":memory:", vectorizer=lambda texts: [[1, "second" in text] for text in texts]) as client:
         client.schema.ensure(EMBEDDED)
-        client.data_object.create(desk.Embedded(key="first"))
+        client.data_object.create(desk.Embedded(key="first"), uuid=TWO)
+        [read] = client.data_object.iterate(desk.Embedded, include=["vector"])
+        read.key = "second"
 
-        overwrite(client, client.data_object.iterate(desk.Embedded))
+        overwrite(client, [read])
 
-    assert "erases" not in caplog.text
+        assert stored(client, "Embedded", "vector") == {TWO: [1, 1]}
 
 
-def test_a_copy_and_a_new_object_log_nothing(client, desk, ticket, caplog):
+def test_a_new_object_gets_no_vector_of_the_one_that_it_replaces(client, desk):
     with client.batch as batch:
-        batch.add_data_object(ticket, uuid=TWO)
         batch.add_data_object(desk.Ticket(uuid=FIRST, key="first"))
 
-    assert caplog.messages == []
+    assert not client.data_object.get_by_id(FIRST, class_name="Ticket", with_vector=True).get("vector")
+
+
+def test_a_class_that_was_missing_a_moment_ago_keeps_its_vectors(desk):
+    with weaviate.Client(":memory:") as client:
+        with (
+            client.batch as batch
+        ):  # the length of a hash makes a rule look for the class, which auto-schema then creates
+            batch.add_data_object({"key": "first", "longText": "0" * 64}, "Ticket", FIRST, [1, 0])
+
+        overwrite(client, client.data_object.iterate(desk.Ticket))
+
+        assert stored(client, "Ticket", "vector") == {FIRST: [1, 0]}
 
 
 def test_an_object_that_never_had_a_vector_is_saved_without_a_warning(client, desk):

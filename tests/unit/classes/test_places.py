@@ -6,6 +6,7 @@ import weaviate
 from tests.support.definitions import ONE, TWO, prop, stored
 from tests.support.expiring_classes import typed
 from tests.support.tools import generated_module
+from weaviate.exceptions import BatchError
 
 PROPERTIES = [prop("code", "text"), prop("price", "int")]
 PLAN = {"class": "Plan", "multiTenancyConfig": {"enabled": True}, "properties": [*PROPERTIES, prop("base", "Plan")]}
@@ -100,7 +101,7 @@ def test_an_update_by_key_does_not_move_on_from_a_deleted_copy(client, plan):
     client.data_object.delete(ONE, Plan, tenant="south")
     plan.price = 2
 
-    with pytest.warns(UserWarning, match="not updated"):
+    with pytest.raises(BatchError):
         client.batch.update_objects(Plan, [plan], uuid="code", tenant="south")
 
     assert list(stored(client, "Plan", tenant="south").values()) == [{"code": "basic"}]

@@ -8,6 +8,7 @@ import weaviate
 from tests.support.definitions import ONE, TWO, prop, stored
 from tests.support.expiring_classes import typed
 from tests.support.stand_ins import URL, ScriptedLocalMode, answer
+from weaviate.exceptions import BatchError
 
 DEFINITION = {
     "class": "Folder",
@@ -76,10 +77,10 @@ def test_a_value_that_was_built_from_a_read_one_is_not_repeated(client, folder, 
     folder.name = "shared"
     client.data_object.update(folder)
 
-    with pytest.warns(UserWarning, match=r"This Folder .* leaves out Folder\.(readers|quota)\. "):
+    with pytest.raises(ValueError, match=r"this Folder .* leave out Folder\.(readers|quota): "):
         client.data_object.update(folder, uuid=uuid, tenant=tenant)
 
-    assert values_at(client, tenant, uuid) == before | {"name": "shared"}
+    assert values_at(client, tenant, uuid) == before
 
 
 @pytest.mark.parametrize("upsert", [False, True])
@@ -88,7 +89,8 @@ def test_an_update_of_rows_does_not_repeat_it_either(client, folder, upsert):
     change_quota(folder)
     client.batch.update_objects(Folder, [folder])
 
-    with pytest.warns(UserWarning, match=r"leaves out Folder\.quota, Folder\.readers\. "):
+    names = r"leaves? out Folder\.quota, Folder\.readers"
+    with pytest.warns(UserWarning, match=names) if upsert else pytest.raises(BatchError, match=names):
         client.batch.update_objects(Folder, [folder], upsert=upsert, tenant="south")
 
     assert values_at(client, "north")["readers"] == ["user 0", "support"]
@@ -124,7 +126,7 @@ def test_a_list_that_was_taken_before_printing_is_still_not_repeated(client, fol
     readers.append("sales")
     client.data_object.update(folder)
 
-    with pytest.warns(UserWarning, match=r"leaves out Folder\.readers"):
+    with pytest.raises(ValueError, match=r"leave out Folder\.readers"):
         client.data_object.update(folder, tenant="south")
 
     assert values_at(client, "north")["readers"] == ["user 0", "support", "sales"]
@@ -146,9 +148,10 @@ def test_the_write_of_a_copy_does_not_count_for_its_original(client, folder):
 def test_a_failed_lookup_of_its_uuid_does_not_create_an_object_under_its_key(client, server, folder):
     server.answers[f"{ONE}?tenant=south"] = answer(500)
 
-    with pytest.warns(UserWarning, match="not updated"):
-        result = client.batch.update_objects(Folder, [folder], uuid=Folder.name, upsert=True, tenant="south")
+    with pytest.raises(BatchError) as raised:
+        client.batch.update_objects(Folder, [folder], uuid=Folder.name, upsert=True, tenant="south")
 
+    result = raised.value.result
     assert [item.status for item in result.failed] == [500]
     assert list(stored(client, "Folder", tenant="south")) == [ONE]
 
@@ -167,7 +170,7 @@ def test_an_update_with_a_vector_repeats_nothing(client, folder):
     folder.name = "shared"
     client.data_object.update(folder)
 
-    with pytest.warns(UserWarning, match=r"leaves out Folder\.name"):
+    with pytest.raises(ValueError, match=r"leave out Folder\.name"):
         client.data_object.update(folder, vector=[1, 2], tenant="south")
 
     assert values_at(client, "south")["name"] == "plans"

@@ -13,7 +13,6 @@ import weaviate
 from tests.support.paths import SCHEMA
 from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, verify
-from weaviate.data.user_models import plain_object
 
 
 def model_of(row):
@@ -179,28 +178,18 @@ def test_a_strict_module_takes_rows_whose_id_and_vector_are_none(strict_article)
         assert [client.batch.import_objects([each], strict_article).failed for each in rows] == [[], []]
 
 
-@pytest.mark.parametrize(
-    ("row", "sent"),
-    [
-        ({"title": "old", "n": 1, "Title": "new"}, {"n": 1, "Title": "new"}),
-        ({"Title": "old", "title": "new"}, {"title": "new"}),
-        ({"Title": "a", "title": "a"}, {"Title": "a", "title": "a"}),
-        ({"title": "kept", "Title": None}, {"title": "kept", "Title": None}),
-        ({"Title": "a", "TITLE": "b"}, {"Title": "a", "TITLE": "b"}),
-        ({1: "a", "Title": "b"}, {1: "a", "Title": "b"}),
-    ],
-)
-def test_with_the_class_as_a_string_the_later_spelling_is_sent(row, sent):
-    given = dict(row)
+@pytest.mark.parametrize("row", [{"title": "old", "n": 1, "Title": "new"}, {"Title": "old", "title": "new"}])
+def test_with_the_class_as_a_string_two_spellings_with_different_values_are_refused(client, row):
+    with pytest.raises(ValueError, match=r"'Title' and 'title' of the row are the property Quiz\.title: leave one out"):
+        client.data_object.create(row, "Quiz")
 
-    assert plain_object(given, "Article", None) == (sent, None)
-    assert given == row
+    assert not client.schema.exists("Quiz")
 
 
-def test_a_batch_stores_the_later_spelling_and_logs_that(client, caplog):
-    with client.batch as batch:
-        batch.add_data_object({"answer": "old", "Answer": "new"}, "Quiz")
-        batch.add_data_object({"Answer": "old", "answer": "new"}, "Quiz")
+@pytest.mark.parametrize("row", [{"Title": "kept", "title": "kept"}, {"title": "kept", "Title": None}])
+def test_two_spellings_pass_if_the_server_has_no_choice(client, row):
+    client.schema.create_class({"class": "Quiz", "properties": [{"name": "title", "dataType": ["text"]}]})
 
-    assert [each["properties"] for each in client.data_object.iterate("Quiz")] == [{"answer": "new"}] * 2
-    assert "only the value of 'Answer' is sent" in caplog.text
+    uuid = client.data_object.create(row, "Quiz")
+
+    assert client.data_object.get_by_id(uuid, class_name="Quiz")["properties"] == {"title": "kept"}

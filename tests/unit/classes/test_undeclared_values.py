@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.definitions import ONE, TWO, declare, stored, typed
 from tests.support.tools import generated_module
-from weaviate.warnings import WeaviateWarning
+from weaviate.exceptions import BatchError
 
 PAY = {"low": 1, "period": "year"}
 VALUES = {"title": "cook", "memo": "of the north", "pay": PAY}
@@ -56,29 +56,38 @@ COPIES = {
 
 
 @pytest.mark.parametrize("write", COPIES)
+def test_a_copy_that_would_lack_a_value_is_refused(client, read, write):
+    job = read({"title": "cook", "memo": "of the north"})
+
+    with pytest.raises((ValueError, BatchError), match="stored without them: memo"):
+        COPIES[write](client, job)
+
+    assert stored(client, "Job", tenant="south") == {}
+
+
+@pytest.mark.parametrize("write", COPIES)
 def test_another_tenant_gets_no_property_that_the_program_cannot_see(client, read, write):
     job = read({"title": "cook", "memo": "of the north"})
 
-    with pytest.warns(WeaviateWarning, match="stored without them: memo"):
-        COPIES[write](client, job)
+    COPIES[write](client.with_options(accept=["erased-values"]), job)
 
     assert list(stored(client, "Job", tenant="south").values()) == [{"title": "cook"}]
 
 
-def test_the_warning_comes_before_the_write(north, older, read):
+def test_a_whole_write_does_not_erase_a_value_that_the_module_lacks(north, older, read):
     job = read({"memo": "kept"})
 
-    with pytest.raises(WeaviateWarning, match="memo"):
+    with pytest.raises(ValueError, match="memo"):
         north.data_object.replace(job)
-    with pytest.raises(WeaviateWarning, match="memo"), north.batch as batch:
+    with pytest.raises(ValueError, match="memo"), north.batch as batch:
         batch.add_data_object(job, older.Job, ONE)
-    with pytest.raises(WeaviateWarning, match="memo"):
+    with pytest.raises(BatchError, match="memo"):
         north.batch.import_objects([job], older.Job, uuid=lambda each: each.uuid)
 
     assert stored(north, "Job") == {ONE: {"memo": "kept"}}
 
 
-def test_an_empty_list_gets_no_warning(north, read):
+def test_an_empty_list_is_no_value(north, read):
     north.data_object.replace(read({"title": "cook", "tags": []}))
 
     assert stored(north, "Job") == {ONE: {"title": "cook"}}

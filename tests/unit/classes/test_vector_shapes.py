@@ -9,6 +9,7 @@ from tests.support.stand_ins import DisguisedLocalMode
 from tests.support.tools import generated_module
 from weaviate import Embed
 from weaviate.classes import with_class_name
+from weaviate.exceptions import BatchError
 
 OWN = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
 MULTI = OWN | {"vectorIndexConfig": {"multivector": {"enabled": True}}}
@@ -92,7 +93,7 @@ def client(server):
     ],
 )
 def test_a_wrong_shape_is_not_sent(client, server, poems, write, name, vector, text):
-    with pytest.raises(ValueError, match=text):
+    with pytest.raises((ValueError, BatchError), match=text):
         write(client, getattr(poems, name), vector)
 
     assert [each.target for each in server.requests if b"new" in (each.content or b"")] == []
@@ -118,8 +119,10 @@ def test_a_right_shape_is_stored(client, poems, write, vector):
 def test_an_import_fails_only_the_row_whose_model_returns_a_wrong_shape(client, poems):
     embed = Embed(lambda texts: [ROWS if text == "long" else FLAT for text in texts], "title")
 
-    result = client.batch.import_objects([{"title": "short"}, {"title": "long"}], poems.Plain, vector=embed)
+    with pytest.raises(BatchError) as raised:
+        client.batch.import_objects([{"title": "short"}, {"title": "long"}], poems.Plain, vector=embed)
 
+    result = raised.value.result
     assert (result.stored, ["must be a list of numbers" in each.reason for each in result.failed]) == (1, [True])
 
 

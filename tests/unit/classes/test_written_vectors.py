@@ -7,6 +7,7 @@ from tests.server.text_model import MODULE, vector_of, vectors_of
 from tests.support.definitions import ONE, prop
 from tests.support.expiring_classes import typed
 from tests.support.stand_ins import URL, ScriptedLocalMode, answer
+from weaviate.exceptions import BatchError
 
 OLD, NEW = [1.0, 2.0, 3.0, 4.0], [5.0, 6.0, 7.0, 8.0]
 
@@ -143,7 +144,7 @@ def test_the_removal_of_a_source_text_stays_unsaved_if_only_its_placeholder_was_
     reply = read_reply(client, MODULE)
     reply.text = None
     server.answers['"text":null'] = answer(422)
-    with pytest.warns(UserWarning, match="not updated"):
+    with pytest.raises(BatchError):
         client.batch.update_objects("Reply", [reply], tenant="north")
     server.answers.clear()
 
@@ -155,10 +156,9 @@ def test_the_removal_of_a_source_text_stays_unsaved_if_only_its_placeholder_was_
 @pytest.mark.parametrize("module", ["none", MODULE])
 @pytest.mark.parametrize("vector", [None, NEW])
 @pytest.mark.parametrize("call", ["create", "upsert", "batch"])
-def test_a_copy_without_the_own_vectors_that_were_read_is_logged(client, caplog, module, vector, call):
+def test_a_copy_gets_the_own_vectors_that_were_read(client, module, vector, call):
     reply = read_reply(client, module)
     client.data_object.replace(reply, upsert=True)
-    assert not caplog.text
 
     if call == "create":
         client.data_object.create(reply, vector=vector, tenant="south")
@@ -168,4 +168,5 @@ def test_a_copy_without_the_own_vectors_that_were_read_is_logged(client, caplog,
         with client.batch as batch:
             batch.add_data_object(reply, vector=vector, tenant="south")
 
-    assert ("without the vectors" in caplog.text) == (module == "none" and vector is None)
+    [copied] = client.data_object.iterate("Reply", include=["vector"], tenant="south")
+    assert copied["vector"] == (vector or (OLD if module == "none" else vector_of("reply yes")))

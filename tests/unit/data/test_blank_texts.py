@@ -1,6 +1,5 @@
-"""A blank text in a searchable `field` property damages the server's keyword index, so its write warns."""
+"""A blank text in a searchable `field` property damages the server's keyword index, so its write is refused."""
 
-import asyncio
 import json
 import warnings
 
@@ -9,18 +8,20 @@ import pandas as pd
 import pytest
 
 import weaviate
-from tests.support.definitions import prop, uid
-from tests.support.stand_ins import URL, ScriptedLocalMode, answer
+from tests.support.definitions import prop, stored, uid
+from tests.support.stand_ins import URL, DisguisedLocalMode, ScriptedLocalMode, answer
 from tests.typing.typed_library import Article
-from weaviate.local import ProductionWarning
+from weaviate.exceptions import BatchError
+from weaviate.local import LocalTransport, ProductionWarning
 
-BLANK = "because of an empty or blank text in Article.tags"
+BLANK = "Article.tags has a blank text"
+REFUSED = ValueError, BatchError
 FIRST = uid(1)
 ALL = {"path": ["title"], "operator": "Like", "valueText": "*"}
 
 
 def of_version(version="1.39.0"):
-    return ScriptedLocalMode(answers={"/v1/meta": answer(200, {"version": version}, content_type="application/json")})
+    return DisguisedLocalMode(answers={"/v1/meta": answer(200, {"version": version}, content_type="application/json")})
 
 
 def library(transport=None, **settings):
@@ -49,12 +50,6 @@ def changed(client, tags):
     return article
 
 
-def after_a_look_up(client):
-    """Make the client cache the class, as a sorted query does."""
-    client.query.get("Article", ["title"]).with_sort({"path": ["title"], "order": "asc"}).do()
-    return client
-
-
 WRITES = {
     "import": lambda client, tags: client.batch.import_objects([{"tags": tags}], "Article"),
     "import of a generator": lambda client, tags: client.batch.import_objects(iter([{"tags": tags}]), "Article"),
@@ -69,68 +64,58 @@ WRITES = {
     "update": lambda client, tags: client.data_object.update(changed(client, tags)),
     "batch": lambda client, tags: add(client, Article(tags=tags)),
     "batch of dicts": lambda client, tags: add(client, {"tags": tags}, Article),
-    "new class": lambda client, tags: client.data_object.create({"tags": tags}, "Article"),
-    "new class in a batch": lambda client, tags: add(client, {"tags": tags}, "Article"),
-    "cached class": lambda client, tags: after_a_look_up(client).data_object.create({"Tags": tags}, "Article"),
-    "cached class in a batch": lambda client, tags: add(after_a_look_up(client), {"tags": tags}, "Article"),
+    "class name": lambda client, tags: client.data_object.create({"Tags": tags}, "Article"),
+    "class name in a batch": lambda client, tags: add(client, {"tags": tags}, "Article"),
 }
 each_write = pytest.mark.parametrize("write", WRITES.values(), ids=WRITES)
 
 
 @each_write
-def test_a_blank_text_warns_once_and_is_stored_as_it_is(write):
-    client = library()
-
-    with pytest.warns(UserWarning, match=BLANK) as warned:
-        write(client, ["sea", " "])
-    assert stored_tags(client) == [["sea", " "]]
-    write(client, [""])
-
-    assert [each.filename for each in warned] == [__file__]
-
-
-@each_write
-def test_a_warning_that_is_an_error_stops_each_such_write(write):
+def test_each_write_of_a_blank_text_in_a_list_is_refused(write):
     client = library()
 
     for _ in range(2):
-        with pytest.raises(UserWarning, match=BLANK):
-            write(client, [""])
+        with pytest.raises(REFUSED, match=BLANK):
+            write(client, ["sea", " "])
 
     assert stored_tags(client) == []
 
 
 @each_write
-def test_the_warning_costs_no_request(write):
-    with_blank, without = of_version(), of_version()
+def test_an_accepted_blank_text_is_stored_as_it_is(write):
+    client = library()
 
-    with pytest.warns(UserWarning, match=BLANK):
-        write(library(with_blank), [""])
-    write(library(without), ["sea"])
+    write(client.with_options(accept=["blank-text"]), ["sea", " "])
 
-    assert [each.method for each in with_blank.requests] == [each.method for each in without.requests]
+    assert stored_tags(client) == [["sea", " "]]
 
 
 @pytest.mark.parametrize("text", ["", " \t\r\n", "\N{NO-BREAK SPACE}\N{IDEOGRAPHIC SPACE}"])
-def test_each_property_has_its_own_warning(text):
+@pytest.mark.parametrize("make", [list, tuple, np.array, lambda texts: ["sea"] * 20 + texts])
+def test_every_kind_of_white_space_is_found_in_every_kind_of_list(text, make):
+    with pytest.raises(ValueError, match=BLANK):
+        library().data_object.create({"tags": make([text])}, "Article")
+
+
+def test_an_import_leaves_a_single_blank_text_out():
     client = library()
 
-    with pytest.warns(UserWarning, match="blank text") as warned:
-        client.batch.import_objects([{"sku": text, "tags": np.array([text])}] * 500, "Article")
+    client.batch.import_objects([{"id": uid(2), "title": "Waves", "sku": " "}], "Article")
 
-    assert len(warned) == 2
+    assert stored(client, "Article")[uid(2)] == {"title": "Waves"}
 
 
 @pytest.mark.parametrize("row", [{"sku": None}, {"tags": []}, {"title": ""}, {"sku": "\x1c"}, {"sku": "?"}], ids=str)
-def test_other_values_do_not_warn(row):
-    assert library().batch.import_objects([row], "Article").stored == 1
+def test_other_values_pass(row):
+    assert library().data_object.create(row, "Article")
 
 
-def test_a_text_that_null_names_is_not_written_and_does_not_warn():
+def test_a_text_that_null_names_is_not_written():
     client = library()
 
-    client.batch.import_objects([{"sku": ""}], "Article", null="")
     client.batch.update_objects("Article", [{"id": FIRST, "sku": ""}], null="")
+
+    assert stored(client, "Article") == {FIRST: {"title": "Tides"}}
 
 
 @pytest.mark.parametrize("settings", [{"indexSearchable": False}, {"tokenization": "word"}], ids=str)
@@ -138,47 +123,39 @@ def test_the_definition_of_the_server_counts_more_than_a_typed_class(settings):
     client = library(**settings)
 
     client.batch.import_objects([Article(tags=[""])], Article)
-    after_a_look_up(client).data_object.create(Article(tags=[""]))
+    client.data_object.create(Article(tags=[""]))
+
+    assert stored_tags(client) == [[""], [""]]
 
 
-def test_a_blank_text_that_was_only_read_gets_no_warning():
-    server = of_version()
-    with pytest.warns(UserWarning, match=BLANK):
-        library(server).data_object.update({"tags": [""]}, "Article", FIRST)
-    client = weaviate.Client(URL, transport=server)
-    article = client.data_object.get_by_id(FIRST, class_name=Article)
-    article.title = "Waves"
+@pytest.mark.parametrize("write", ["update", "replace"])
+def test_a_blank_text_that_the_object_has_already_passes(write):
+    client = library()
+    client.with_options(accept=["blank-text"]).data_object.update({"tags": [""]}, "Article", FIRST)
 
-    assert client.batch.update_objects(Article, [article]).updated == 1
+    getattr(client.data_object, write)({"title": "Waves", "Tags": [""]}, "Article", FIRST)
+
+    assert stored(client, "Article") == {FIRST: {"title": "Waves", "tags": [""]}}
 
 
 @pytest.mark.parametrize("version", ["1.30.23", "1.37.13", "1.38.5"])
-def test_servers_without_the_bug_get_no_warning(version):
+def test_servers_without_the_bug_get_the_text(version):
     library(of_version(version)).data_object.create(Article(tags=[""]))
 
 
 @pytest.mark.parametrize("version", ["1.24.26", "1.29.0", "1.37.14", "1.38.6", "1.40.0"])
-def test_servers_with_the_bug_get_the_warning(version):
-    with pytest.warns(UserWarning, match=BLANK):
+def test_servers_with_the_bug_do_not(version):
+    with pytest.raises(ValueError, match=BLANK):
         library(of_version(version)).data_object.create(Article(tags=[""]))
 
 
 def test_the_oldest_servers_lose_objects_from_filters_too():
     client = library(of_version("1.24.26"), indexSearchable=False)
 
-    with pytest.warns(UserWarning, match="from filters and keyword searches") as warned:
-        client.batch.import_objects([{"tags": [""]}], "Article")
+    with pytest.raises(ValueError, match="from filters and keyword searches") as raised:
+        client.data_object.create({"tags": [""]}, "Article")
 
-    assert "indexSearchable" not in str(warned[0].message)
-
-
-def test_a_schema_change_logs_the_warning_when_it_copies_a_blank_text(caplog):
-    client = weaviate.Client(":memory:")
-    client.batch.import_objects([{"sku": ""}, {"sku": " "}, {"sku": "A-1"}], "Item")
-
-    client.schema.apply({"class": "Item", "properties": [prop("sku", "text", tokenization="field")]})
-
-    assert caplog.text.count("blank text in Item.sku") == 1
+    assert "indexSearchable" not in str(raised.value)
 
 
 def test_the_removal_of_a_text_that_has_a_vector_writes_no_blank_text():
@@ -196,86 +173,33 @@ def test_the_removal_of_a_text_that_has_a_vector_writes_no_blank_text():
     assert patches == ["\N{ZERO WIDTH SPACE}", None]
 
 
-ITEM = {"class": "Item", "properties": [prop("sku", "text", tokenization="field")]}
-
-
-@pytest.mark.parametrize("call", ["create_class", "apply", "import_objects"])
-def test_a_class_that_the_client_has_created_or_imported_into_stays_known(call):
-    server = of_version()
-    client = weaviate.Client(URL, transport=server)
-    if call == "import_objects":
-        weaviate.Client(URL, transport=server).schema.create_class(ITEM)
-        client.batch.import_objects([{"sku": "A-1"}], "Item")
-    else:
-        getattr(client.schema, call)(ITEM)
-    client.schema.create_class({"class": "Other"})  # which outdates the cache
-
-    with pytest.raises(UserWarning, match="blank text"):
-        client.data_object.create({"sku": ""}, "Item")
-    with pytest.raises(UserWarning, match="blank text"):
-        add(client, {"sku": ""}, "Item")
-
-
-@pytest.mark.parametrize("change", ["delete", "follow the advice"])
-def test_a_class_that_the_client_has_changed_is_forgotten(change):
-    client = weaviate.Client(":memory:")
-    client.schema.create_class(ITEM)
-
-    if change == "delete":
-        client.schema.delete_class("Item")
-    else:
-        client.schema.apply({"class": "Item", "properties": [prop("sku", "text", indexSearchable=False)]})
-
-    assert client.data_object.create({"sku": ""}, "Item", FIRST) == FIRST
-
-
-def test_a_dry_run_does_not_use_up_the_warning():
+def test_a_class_that_the_client_has_changed_is_looked_up_again():
     client = library()
+    with pytest.raises(ValueError, match=BLANK):
+        client.data_object.create({"tags": [""]}, "Article")
 
-    for dry_run in True, False:
-        with pytest.warns(UserWarning, match=BLANK):
-            client.batch.update_objects("Article", [{"id": FIRST, "tags": [""]}], dry_run=dry_run)
+    client.schema.delete_class("Article")
+    client.data_object.create({"tags": [""]}, "Article")
 
-
-@pytest.mark.parametrize("call", ["import", "update"])
-@pytest.mark.stress
-def test_a_job_that_the_warning_ends_accounts_for_every_row_that_it_took(call):
-    client = library()
-    rows = ({"id": uid(number + 2), "tags": ["sea" * (number != 250)]} for number in range(400))
-
-    with pytest.raises(UserWarning, match=BLANK) as raised:
-        if call == "import":
-            client.batch.import_objects(rows, "Article")
-        else:
-            client.batch.update_objects("Article", rows, upsert=True)
-
-    result = raised.value.result
-    written = result.stored if call == "import" else result.created
-    assert stored_tags(client) == [["sea"]] * written
-    assert [item.index for item in result.failed] == list(range(written, 400 - len(list(rows))))
+    assert stored_tags(client) == [[""]]
 
 
-def test_asyncio_warns_too():
-    async def run():
-        async with weaviate.AsyncClient(":memory:") as client:
-            tags = prop("tags", "text[]") | {"tokenization": "field"}
-            await client.schema.create_class({"class": "Article", "properties": [tags]})
-            with pytest.raises(UserWarning, match=BLANK):
-                await client.data_object.create(Article(tags=[""]))
-            with pytest.raises(UserWarning, match=BLANK):
-                await client.batch.add_data_object(Article(tags=[""]))
-            with pytest.warns(UserWarning, match=BLANK):
-                return await client.batch.import_objects([{"tags": [""]}], "Article")
+def test_a_dry_run_reports_the_row():
+    with warnings.catch_warnings(action="ignore"):
+        result = library().batch.update_objects("Article", [{"id": FIRST, "tags": [""]}], dry_run=True)
 
-    assert asyncio.run(run()).stored == 1
+    assert [BLANK in each.reason for each in result.failed] == [True]
+
+
+def in_local_mode(**settings):
+    return library(LocalTransport(), **settings)
 
 
 @pytest.mark.parametrize("count", [1, 600])
 def test_local_mode_warns_about_a_search_that_a_server_could_get_wrong(count):
-    client = library()
+    client = in_local_mode()
     client.batch.import_objects([{"sku": f"A-{number}"} for number in range(count)], "Article")
-    with pytest.warns(UserWarning, match="blank text"):
-        blank = client.data_object.create({"sku": ""}, "Article")
+    blank = client.data_object.create({"sku": ""}, "Article")
 
     def search(text):
         with warnings.catch_warnings(record=True, action="always") as caught:
@@ -289,10 +213,9 @@ def test_local_mode_warns_about_a_search_that_a_server_could_get_wrong(count):
 
 
 def test_local_mode_warns_about_a_filter_that_has_only_the_keyword_index():
-    client = library(indexFilterable=False)
-    with pytest.warns(UserWarning, match=BLANK):
-        client.data_object.create({"tags": ["sea", ""]}, "Article")
+    client = in_local_mode(indexFilterable=False)
+    client.data_object.create({"tags": ["sea", ""]}, "Article")
     query = client.query.get("Article", ["tags"])
 
-    with pytest.warns(ProductionWarning, match=BLANK):
+    with pytest.warns(ProductionWarning, match="blank text in Article.tags"):
         query.with_where({"path": ["tags"], "operator": "Equal", "valueText": "sea"}).do()

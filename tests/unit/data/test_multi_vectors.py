@@ -1,6 +1,7 @@
 """An array of shape (1, n) is a vector, or a multi-vector with one row: its class decides."""
 
 import json
+from functools import partial
 
 import numpy as np
 import pytest
@@ -16,6 +17,10 @@ STORED = {"create": answer(200, {}), "update": answer(204), "replace": answer(20
 ROW = np.array([[1.0, 2.0]])
 
 
+def respond(call, request):
+    return answer(200, CLASS) if request.target.startswith("/v1/schema") else STORED[call]
+
+
 def write(call, transport, vector):
     if call == "batch":
         with Batch(connection_over(transport)) as batch:
@@ -29,17 +34,24 @@ def write(call, transport, vector):
 @pytest.mark.parametrize("call", STORED)
 @pytest.mark.parametrize("row", [ROW, ROW[None]])
 def test_a_single_row_gets_the_form_of_its_index(call, row):
-    transport = ScriptedTransport([answer(200, CLASS), STORED[call]])
+    transport = ScriptedTransport([partial(respond, call)])
 
     assert write(call, transport, {"one": row, "tokens": row}) == {"one": [1, 2], "tokens": [[1, 2]]}
 
 
-@pytest.mark.parametrize("call", STORED)
-def test_other_vectors_need_no_class(call):
+@pytest.mark.parametrize("call", ["create", "update", "batch"])
+def test_single_vectors_need_no_class(call):
     transport = ScriptedTransport([STORED[call]])
 
-    assert write(call, transport, {"one": ROW[0], "tokens": [[1, 2]]}) == {"one": [1, 2], "tokens": [[1, 2]]}
+    assert write(call, transport, {"one": ROW[0]}) == {"one": [1, 2]}
     assert len(transport.requests) == 1
+
+
+@pytest.mark.parametrize("call", STORED)
+def test_a_list_of_lists_is_a_multi_vector(call):
+    transport = ScriptedTransport([partial(respond, call)])
+
+    assert write(call, transport, {"one": ROW[0], "tokens": [[1, 2]]}) == {"one": [1, 2], "tokens": [[1, 2]]}
 
 
 @pytest.mark.parametrize("call", STORED)

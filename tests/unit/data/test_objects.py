@@ -12,9 +12,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tests.support.stand_ins import UUID, client_of
+from tests.support.stand_ins import HIDDEN_CLASS, UUID, client_of
 from weaviate import Config, ConsistencyLevel, Retry
 from weaviate.exceptions import (
+    BatchError,
     ObjectAlreadyExistsException,
     ResponseCannotBeDecodedException,
     UnexpectedStatusCodeException,
@@ -45,7 +46,7 @@ WRITES = ("create", "update", "replace")
 @pytest.mark.parametrize(("call", "line", "response", "result"), CALLS.values(), ids=CALLS.keys())
 def test_each_call_sends_one_request(call, line, response, result):
     status, body = response
-    client, server = client_of(httpx.Response(status, json=body))
+    client, server = client_of(httpx.Response(status, json=body), definition=HIDDEN_CLASS)
 
     assert call(client.data_object) == result
     assert server.lines == [line]
@@ -98,7 +99,7 @@ def test_a_response_without_an_object_is_an_error(name, content):
 )
 @pytest.mark.parametrize("name", WRITES)
 def test_options_of_writes(name, options, query, added):
-    client, server = client_of(httpx.Response(*CALLS[name][2][:1], json=STORED))
+    client, server = client_of(httpx.Response(*CALLS[name][2][:1], json=STORED), definition=HIDDEN_CLASS)
 
     getattr(client.data_object, name)(data_object={"n": 1}, class_name="article", uuid=UUID.upper(), **options)
 
@@ -147,7 +148,7 @@ def test_forms_of_a_uuid(form):
 
 @pytest.mark.parametrize("name", WRITES)
 def test_properties_of_python_and_numpy_are_sent_as_json(name):
-    client, server = client_of(httpx.Response(*CALLS[name][2][:1], json=STORED))
+    client, server = client_of(httpx.Response(*CALLS[name][2][:1], json=STORED), definition=HIDDEN_CLASS)
     properties = {
         "made": datetime.datetime(2024, 1, 2, 3, 4, 5, tzinfo=datetime.UTC),
         "day": datetime.date(2024, 1, 2),
@@ -187,7 +188,7 @@ def test_texts_arrive_unchanged(key, text):
 @pytest.mark.parametrize("name", WRITES)
 @pytest.mark.parametrize("kind", [str, Path])
 def test_properties_can_be_in_a_file(name, kind, tmp_path):
-    client, server = client_of(httpx.Response(*CALLS[name][2][:1], json=STORED))
+    client, server = client_of(httpx.Response(*CALLS[name][2][:1], json=STORED), definition=HIDDEN_CLASS)
     file = tmp_path / "article.json"
     file.write_text('{"title": "Tides"}')
 
@@ -335,10 +336,10 @@ def test_the_errors_of_an_invalid_object(content, errors):
     ],
     ids=["create", "update", "replace", "batch", "import"],
 )
-def test_an_integer_that_servers_round_causes_a_warning(client, write):
+def test_an_integer_that_servers_round_is_refused(client, write):
     client.data_object.create({}, "Article", UUID)
 
-    with pytest.warns(UserWarning, match="has the integer 9007199254740993"):
+    with pytest.raises((ValueError, BatchError), match="is 9007199254740993, which Weaviate would store as"):
         write(client)
 
 

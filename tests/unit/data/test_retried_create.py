@@ -126,7 +126,8 @@ DIFFERENT = [
 
 
 def counts_as_stored(sent, kept, definition, vector=None):
-    objects, _ = objects_over(LOST[0], TAKEN, answer(200, kept), answer(200, definition))
+    transport = ScriptedTransport([LOST[0], TAKEN, answer(200, kept), answer(200, definition)])
+    objects = DataObject(connection_over(transport, retry=Retry()).accepting(["rounded-integer"]))
     try:
         return objects.create(sent, "Article", UUID, vector=vector) == UUID
     except ObjectAlreadyExistsException:
@@ -138,7 +139,6 @@ def class_with(data_type):
     return {"properties": [{"name": "a", "dataType": [data_type], "nestedProperties": nested}]}
 
 
-@pytest.mark.filterwarnings("ignore:.*64-bit floats")
 @pytest.mark.parametrize(("data_type", "sent", "kept"), SAME)
 def test_properties_that_the_server_normalized_are_the_same(data_type, sent, kept):
     assert counts_as_stored(sent, stored(kept), class_with(data_type))

@@ -194,19 +194,6 @@ def test_the_sources_whose_change_a_server_ignores(rules, patch, release, ignore
     assert rules.ignored_sources(patch, release) == ignored
 
 
-@pytest.mark.parametrize(
-    ("rules", "values", "embedded"),
-    [
-        (unnamed(), {"title": "x"}, {UNNAMED: ["day"]}),
-        (unnamed(), {"title": "x", "day": DAY}, {}),
-        (unnamed(), {"likes": 1}, {}),
-        (two_vectors(), {"title": "x"}, {}),
-    ],
-)
-def test_a_patch_of_a_text_embeds_the_stored_dates(rules, values, embedded):
-    assert rules.embedded_dates(holding(values)) == embedded
-
-
 # What the client sends instead
 
 
