@@ -7,6 +7,7 @@ import warnings
 
 import pytest
 
+import weaviate
 from tests.support.paths import ROOT
 from tests.support.tools import generated_module, run_python
 from weaviate._core import server_faults
@@ -136,22 +137,18 @@ def test_no_module_warns_past_the_function_that_sets_the_category():
     assert modules == [ROOT / "weaviate" / "warnings.py"]
 
 
-def test_as_an_error_our_category_stops_an_update_before_it_erases_values(tmp_path):
-    fields = [{"name": name, "dataType": ["text"]} for name in ("sku", "note")]
-    lines = {"name": "lines", "dataType": ["object[]"], "nestedProperties": fields}
-    shop = generated_module(tmp_path / "warned_shop.py", {"class": "Order", "properties": [lines]}, "--strict")
+def test_as_an_error_our_category_stops_a_write_before_it_adds_a_property(tmp_path):
+    definition = {"class": "Order", "properties": [{"name": "note", "dataType": ["text"]}]}
+    shop = generated_module(tmp_path / "warned_shop.py", definition)
 
-    with shop.TypedClient(":memory:") as client, warnings.catch_warnings(action="ignore"):
+    with weaviate.Client(":memory:") as client, warnings.catch_warnings(action="ignore"):
         warnings.simplefilter("error", WeaviateWarning)
         client.schema.ensure(shop)
-        uuid = client.data_object.create(shop.Order(lines=[shop.OrderLines(sku="cup", note="fragile")]))
-        [order] = client.query.get(shop.Order, [shop.Order.lines.sku]).do()
-        order.lines.append(shop.OrderLines(sku="tea"))
 
-        with pytest.raises(WeaviateWarning, match="replaces the whole stored list"):
-            client.data_object.update(order)
+        with pytest.raises(WeaviateWarning, match="no property 'noet'"):
+            client.data_object.create({"noet": "fragile"}, shop.Order)
 
-        assert [line.note for line in client.data_object.get_by_id(uuid, class_name=shop.Order).lines] == ["fragile"]
+        assert client.query.get(shop.Order).count() == 0
 
 
 def test_advice_to_delete_ends_with_the_last_version_that_had_the_bug():

@@ -33,6 +33,38 @@ def _is_original(target: Target, write: Write) -> bool:
     return write.uuid is not None and stands_for(_typed(write), (target.tenant, write.uuid))
 
 
+def _parts(item: Any, path: str = "", *, is_stored: bool = False) -> set[str]:
+    """Return the paths of the fields of a nested value, or the class that a reference leads to.
+
+    A query gives None for a field that it has selected in vain. In a stored value, None is nothing to lose.
+    """
+    if is_list(item):
+        return {part for each in item for part in _parts(each, path, is_stored=is_stored)}
+    if not is_object(item):
+        return set()
+    if "beacon" in item:
+        return {target_of(item["beacon"])[0] or ""}
+    parts: set[str] = set()
+    for key, value in item.items():
+        if value is not None or not is_stored:
+            parts |= {path + key, *_parts(value, f"{path}{key}.", is_stored=is_stored)}
+    return parts
+
+
+def _lost_parts(typed: Model, name: str, stored: Any) -> list[str]:
+    """Return the `_parts` of a stored value that the property `name` of a typed object lacks."""
+    from weaviate.classes.record import payload_of, properties_of
+
+    items = payload_of(typed, [name])[name]
+    if not items:  # the program removes the whole value
+        return []
+    if properties_of(type(typed))[name].is_reference or not is_list(items):
+        kept = _parts(items)
+    else:  # a new item may have a field that the items that were read lack
+        kept = set[str].intersection(*map(_parts, items))
+    return sorted(_parts(stored, is_stored=True) - kept)
+
+
 def _refuse_unread_values(target: Target, write: Write) -> Flow[None]:
     """A whole write lacks the values that the object's module lacks, and those that its query did not select."""
     typed = _typed(write)
@@ -45,9 +77,13 @@ def _refuse_unread_values(target: Target, write: Write) -> Flow[None]:
         )
     if typed._complete or target.kind == "create" or not _is_original(target, write):  # a copy erases nothing
         return
+    from weaviate.classes.record_writes import selected_parts
+
     stored = section((yield from target.stored(write)), "properties")
-    filled = [name for name, value in stored.items() if value not in (None, [])]
-    if names := [name for name in filled if name not in typed._data]:
+    names = [name for name, value in stored.items() if value not in (None, []) and name not in typed._data]
+    for name in selected_parts(typed):
+        names += [f"{name}.{part}" for part in _lost_parts(typed, name, stored.get(name))]
+    if names:
         raise Refusal(
             f"this {kind} has only what a query selected, so writing it whole would erase {', '.join(names)}. "
             "Use data_object.update or batch.update_objects"
@@ -105,40 +141,20 @@ UNREAD_VALUES = Rule("erased-values", WHOLE, marks.READ, _refuse_unread_values)
 OWN_VECTORS = Rule("", WHOLE, marks.TYPED, _keep_own_vectors)
 
 
-def _parts(item: Any, path: str = "") -> set[str]:
-    """Return the paths of the fields of a nested value, or the class that a reference leads to."""
-    if is_list(item):
-        return {part for each in item for part in _parts(each, path)}
-    if not is_object(item):
-        return set()
-    if "beacon" in item:
-        return {target_of(item["beacon"])[0] or ""}
-    parts: set[str] = set()
-    for key, value in item.items():
-        parts |= {path + key, *_parts(value, f"{path}{key}.")}
-    return parts
-
-
 def _refuse_partial_lists(target: Target, write: Write) -> Flow[None]:
     """A query that selects some fields or target classes gives a part of a list. An update replaces the whole list."""
-    from weaviate.classes.record import payload_of, properties_of
     from weaviate.classes.record_writes import partial_lists
 
     typed = _typed(write)
     for name in partial_lists(typed, for_matches=target.kind == "filter patch"):
-        items = payload_of(typed, [name])[name]
-        if not items:  # the program removes the whole list
+        if not typed._data[name]:  # the program removes the whole list
             continue
-        if properties_of(type(typed))[name].is_reference or not is_list(items):
-            kept = _parts(items)
-        else:  # a new item may have a field that the items that were read lack
-            kept = set[str].intersection(*map(_parts, items))
         stored = yield from target.stored(write)
-        lost = _parts(section(stored, "properties").get(name)) - kept
+        lost = _lost_parts(typed, name, section(stored, "properties").get(name))
         if lost or stored is UNREADABLE:
             raise Refusal(
                 f"{target.class_name}.{name} has only what a query selected, so this update would erase "
-                f"{', '.join(sorted(lost)) or 'the rest'}. Read the object with get_by_id before you change the list"
+                f"{', '.join(lost) or 'the rest'}. Read the object with get_by_id before you change the list"
             )
 
 

@@ -132,7 +132,7 @@ def _keep_out_blanks(target: Target, write: Write) -> Flow[None]:
         if target.kind == "import" and isinstance(value, str) and not _is_required(target, name):
             write.values = omit(write.values, name)
         elif not (yield from _is_stored(target, write, name)):
-            raise _blank_text_refusal(target, name)
+            raise _blank_text_refusal(target, property_name_of(name))
 
 
 def _blank_text_refusal(target: Target, name: str) -> Refusal:

@@ -32,7 +32,7 @@ from tests.support.expiring_classes import (
 from tests.support.servers import NEWEST, NEWEST_CACHED, since
 from tests.support.stand_ins import ScriptedLocalMode
 from weaviate.connect.transport import Response
-from weaviate.exceptions import ObjectAlreadyExistsException
+from weaviate.exceptions import BatchError, ObjectAlreadyExistsException
 from weaviate.local import LocalTransport
 from weaviate.rbac import Permissions
 
@@ -239,6 +239,7 @@ def test_a_free_uuid_takes_one_request(admin, url):
     memory, network = with_two_expired(admin), Network()
 
     with weaviate.Client(url, ROOT, transport=network) as client:
+        client.data_object.create(memory())  # the first typed write reads the class
         network.methods.clear()
         client.data_object.create(memory(), uuid=uuid_of(9))
 
@@ -299,7 +300,7 @@ def test_an_upsert_removes_nothing_for_a_row_that_lacks_a_required_property(clie
     given = client.schema.get(with_two_expired(client))
     memory = typed(given, f"{given['class']}.topic")
 
-    with pytest.warns(UserWarning, match="1 of 2 .*topic"):
+    with pytest.raises(BatchError, match="topic is required"):
         client.batch.update_objects(memory, rows(2, 0, until=tomorrow()), upsert=True)
 
     assert stored(client, memory, "n") == [0, 1, 2, 3]
@@ -369,7 +370,7 @@ def test_a_key_that_may_not_delete_is_told_of_the_expiry(admin, url):
     with weaviate.Client(url, key_for(admin, memory)) as client:
         with pytest.raises(ObjectAlreadyExistsException, match="expired.* permission delete_data"):
             client.data_object.create(memory(), uuid=uuid_of(0))
-        with pytest.warns(UserWarning, match="1 of 2 .*expired.* permission delete_data"):
+        with pytest.raises(BatchError, match="expired.* permission delete_data"):
             client.batch.update_objects(memory, rows(0) + rows(1, until=tomorrow()), upsert=True)
 
     assert numbers(admin.data_object.iterate(memory)) == [1, 2, 3]

@@ -270,14 +270,14 @@ def test_what_would_drop_values_is_refused(client, filled, name):
             with_extra_properties(read, {})
 
 
-def test_an_update_of_a_result_keeps_the_values_and_a_batch_warns(client, filled):
+def test_an_update_of_a_result_keeps_the_values_and_a_batch_refuses_to_erase_them(client, filled):
     hit = client.query.get(filled).with_all_properties().with_where(filled.uuid == uid(2)).first()
     hit.text = "changed"
 
     client.data_object.update(hit)
 
     assert extra_properties(stored(client, filled, 2)) == SPARSE
-    with pytest.warns(WeaviateWarning, match="lines"), client.batch() as batch:
+    with pytest.raises(ValueError, match="lines"), client.batch() as batch:
         batch.add_data_object(hit, uuid=hit.uuid)
 
 
@@ -348,16 +348,16 @@ def test_a_row_stays_in_the_class_of_its_object(client, chunks, write):
     assert stored(client, chunks).text == "old"
 
 
-def test_a_repeated_import_notes_only_the_keys_that_it_erases(client, chunks, name, caplog):
-    def notes(values):
-        caplog.clear()
+def test_a_repeated_import_refuses_only_to_erase_a_key(client, chunks, name):
+    def import_with(values):
         row = with_extra_properties(chunks(text="a"), values)
         client.batch.import_objects([row], chunks, uuid=chunks.text, vector=[drawn_vector("a")])
-        return [each.message for each in caplog.records if each.levelname == "WARNING"]
 
-    assert notes({"page": 3, "source": "a.pdf"}) == notes({"page": 4, "source": "a.pdf"}) == []
-    [note] = notes({"page": 4})
-    assert "lose source, because" in note
+    for page in 3, 4:
+        import_with({"page": page, "source": "a.pdf"})
+    with pytest.raises(ValueError, match="would erase source"):
+        import_with({"page": 4})
+
     assert_searchable(client, name)
 
 

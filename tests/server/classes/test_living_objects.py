@@ -556,6 +556,7 @@ def test_reads_of_objects_follow_a_duration_that_another_client_has_lengthened(r
 def test_many_reads_of_an_expired_object_share_a_lookup_each_second(real, caplog):
     memory = create(real)
     store(real, memory, [0], {0})
+    create(real)  # another class, so that the client forgets what it has read for its writes
     caplog.set_level(logging.DEBUG, "weaviate")
     start = time.monotonic()
 

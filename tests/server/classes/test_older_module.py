@@ -6,8 +6,6 @@ same edit to a typed object and to plain values, and compares what is stored wit
 
 import json
 import random
-import re
-import warnings
 from itertools import product
 from types import SimpleNamespace
 from typing import NamedTuple
@@ -16,6 +14,7 @@ import pytest
 
 from tests.support.definitions import ONE, declare
 from tests.support.tools import generated_module
+from weaviate.exceptions import BatchError
 
 SCALARS = {"text": "a b", "int": 0, "number": 1.5, "boolean": False, "date": "2024-01-02T03:04:05Z", "uuid": ONE}
 LISTS = {f"{kind}[]": [value] for kind, value in SCALARS.items()}
@@ -110,11 +109,10 @@ class Case(NamedTuple):
 
 
 class Outcome(NamedTuple):
-    """`warnings` has the added properties that each warning names. A refused write has raised or failed."""
+    """A refused write has raised or failed."""
 
     properties: dict
     vectors: dict
-    warnings: list
     is_refused: bool = False
 
 
@@ -141,7 +139,10 @@ def must_be_refused(case, *, is_strict):
     if case.hours == 37.5 and case.edit in NUMBER_EDITS:
         return True
     if case.read == "query":  # as with a current module
-        return case.edit in FIELD_EDITS or case.write.startswith("replace")
+        is_erasing = case.write in WHOLE_WRITES and bool(case.properties or case.fields)
+        return is_erasing or case.edit in FIELD_EDITS or case.write.startswith("replace")
+    if case.write in WHOLE_WRITES and case.properties:
+        return True
     return is_strict and case.write == "import_objects" and bool(case.fields)
 
 
@@ -153,23 +154,11 @@ def edited(properties, edit):
 
 def expected_outcome(case, before, *, is_strict):
     if must_be_refused(case, is_strict=is_strict):
-        return Outcome(before, VECTORS, [], is_refused=True)
+        return Outcome(before, VECTORS, is_refused=True)
     properties = edited(before, case.edit)
-    is_whole = case.write in WHOLE_WRITES
-    if case.read == "query":  # the limit: a query reads no undeclared field, so what is written back has none
-        if is_whole or case.edit in LIST_EDITS:
-            properties["steps"] = [{"low": step["low"]} for step in properties["steps"]]
-        if is_whole:
-            properties["pay"] = {"low": properties["pay"]["low"]}
-    if not is_whole:
-        return Outcome(properties, VECTORS, [])
-    keeps_vectors = case.read != "query" and case.write != "batch"  # as with a current module
-    warns = case.read != "query" and case.properties
-    return Outcome(
-        properties={name: properties[name] for name in DECLARED},
-        vectors=VECTORS if keeps_vectors else {},
-        warnings=[sorted(case.properties)] if warns else [],
-    )
+    if case.read == "query" and case.edit in LIST_EDITS:  # the limit: a query reads no undeclared field
+        properties["steps"] = [{"low": step["low"]} for step in properties["steps"]]
+    return Outcome(properties, VECTORS)
 
 
 def edit_and_write(case, client, job):
@@ -177,27 +166,21 @@ def edit_and_write(case, client, job):
     try:
         exec(case.edit, {"job": job})
         result = WRITES[case.write](client, job)
-    except (AttributeError, TypeError, ValueError):
+    except (AttributeError, BatchError, TypeError, ValueError):
         return False
     return result is None or not result.failed
 
 
 def outcome_of(case, client, model, key):
-    with warnings.catch_warnings(record=True, action="always") as caught:
-        job = READS[case.read](client, model, key)
-        is_written = edit_and_write(case, client, job)
+    is_written = edit_and_write(case, client, READS[case.read](client, model, key))
     stored = client.data_object.get_by_id(key, class_name=model.__collection__, with_vector=True)
-    vectors = stored.get("vectors") or {}
-    if not is_written:
-        return Outcome(stored["properties"], vectors, [], is_refused=True)
-    named = [re.findall(r"new_\w+", str(each.message)) for each in caught]
-    return Outcome(stored["properties"], vectors, named)
+    return Outcome(stored["properties"], stored.get("vectors") or {}, is_refused=not is_written)
 
 
 @pytest.mark.since("1.37")
 @pytest.mark.not_for("file", "reopened", "http", "http_without_graphql", reason="one form of local mode is enough")
 @pytest.mark.parametrize("seed", [0, pytest.param(1, marks=pytest.mark.exhaustive)])
-def test_an_update_keeps_newer_values_and_a_whole_write_warns_of_them(client, name, tmp_path, seed):
+def test_an_update_keeps_newer_values_and_a_whole_write_refuses_to_erase_them(client, name, tmp_path, seed):
     is_strict = seed % 2 == 1
     values = values_by_type(name)
     client.schema.create_class(definition(name, hours="number", vectors=VECTORS, added=values))

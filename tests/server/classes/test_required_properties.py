@@ -9,7 +9,7 @@ from pydantic import BaseModel
 
 from tests.support.definitions import declare
 from tests.support.tools import generated_module
-from weaviate.exceptions import ResultValueError
+from weaviate.exceptions import BatchError, ResultValueError
 
 pytestmark = [
     pytest.mark.same_on_all_versions,
@@ -112,9 +112,10 @@ def test_an_import_fails_only_the_rows_without_a_required_property(client, post,
     sources = [rows, iter(rows), table, lines, pyarrow.Table.from_pylist(rows), typed]
 
     for source in sources:
-        with pytest.warns(UserWarning, match="1 of 2"):
-            result = client.batch.import_objects(source, "Parcel" if source is typed else post.Parcel)
+        with pytest.raises(BatchError, match="1 of 2") as raised:
+            client.batch.import_objects(source, "Parcel" if source is typed else post.Parcel)
 
+        result = raised.value.result
         assert (result.stored, [item.index for item in result.failed]) == (1, [1])
         assert "Parcel.weight_grams is required" in result.failed[0].reason
     assert sorted(item["title"] for item in stored(client).values()) == ["Books", *["Tea"] * len(sources)]
@@ -140,7 +141,7 @@ def test_an_update_cannot_remove_a_required_property(client, post):
             client.data_object.update(changes, post.Parcel, FIRST)
     with pytest.raises(ValueError, match=REMOVES_TITLE):
         client.batch.update_objects(post.Parcel, {"title": None}, where=post.Parcel.weight_grams > 0)
-    with pytest.warns(UserWarning, match=REMOVES_TITLE):
+    with pytest.raises(BatchError, match=REMOVES_TITLE):
         client.batch.update_objects(post.Parcel, [{"id": FIRST, "title": None}])
 
     assert stored(client) == UNCHANGED
@@ -149,7 +150,7 @@ def test_an_update_cannot_remove_a_required_property(client, post):
 @pytest.mark.parametrize("dry_run", [False, True])
 def test_an_upsert_creates_no_object_without_a_required_property(client, post, dry_run):
     for row in {"id": SECOND, "weight_grams": 1}, post.Parcel(uuid=SECOND, weight_grams=1):
-        with pytest.warns(UserWarning, match=LACKS_TITLE):
+        with pytest.warns(UserWarning, match=LACKS_TITLE) if dry_run else pytest.raises(BatchError, match=LACKS_TITLE):
             client.batch.update_objects(post.Parcel, [row], upsert=True, dry_run=dry_run)
 
     assert stored(client) == UNCHANGED
@@ -177,7 +178,7 @@ def test_typed_objects_and_arrays_inside_a_dict_are_checked_too(client, post):
             client.data_object.create(row, post.Parcel)
         with pytest.raises(ValueError, match=LACKS_CITY):
             client.data_object.update(row, post.Parcel, FIRST)
-        with pytest.warns(UserWarning, match=LACKS_CITY):
+        with pytest.raises(BatchError, match=LACKS_CITY):
             client.batch.import_objects([row], post.Parcel)
 
     assert stored(client) == UNCHANGED

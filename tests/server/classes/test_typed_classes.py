@@ -460,6 +460,7 @@ def test_rerank_and_a_provider_fill_a_result_class(server, library, api):
         with weaviate.Client(started.url, additional_config=weaviate.Config(query_api=api)) as client:
             settings = {"generative-mistral": {"baseURL": url}, "reranker-transformers": {}}
             client.schema.create_class({"class": "Category", "vectorizer": "none", "moduleConfig": settings})
+            client.schema.property.create("Category", {"name": "name", "dataType": ["text"], "tokenization": "word"})
             for name in "sea", "the deep sea":
                 client.data_object.create(Category(name=name))
             query = client.query.get(Category).with_bm25("sea").with_rerank(Category.name)

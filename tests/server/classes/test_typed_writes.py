@@ -7,6 +7,7 @@ import pytest
 
 from tests.support.definitions import prop, uid
 from tests.support.expiring_classes import typed
+from weaviate.exceptions import BatchError
 
 pytestmark = [
     pytest.mark.same_on_all_versions,
@@ -118,7 +119,7 @@ def test_a_call_that_misses_the_original_of_a_copy_warns(client, model, plan):
 
 
 @pytest.mark.since("1.30")  # 1.24 rejects the null of a nested field
-def test_only_the_update_of_a_partly_selected_list_warns(client, model, plan):
+def test_only_the_update_of_a_partly_selected_list_is_refused(client, model, plan):
     (whole,) = client.query.get(model, [model.lines]).with_tenant("north").do()
     (part,) = client.query.get(model, [model.lines.item]).with_tenant("north").do()
     for each in whole, part:
@@ -126,7 +127,7 @@ def test_only_the_update_of_a_partly_selected_list_warns(client, model, plan):
 
     client.data_object.update(whole)
     assert part.to_dict()["lines"] == [{"item": "gift"}, {"item": "rope"}]
-    with pytest.warns(UserWarning, match="lines has only what a query selected"):
+    with pytest.raises(BatchError, match="lines has only what a query selected"):
         client.batch.update_objects(model, [part])
 
 
@@ -172,7 +173,7 @@ def test_a_list_with_read_items_is_not_repeated(client, model, plan, in_place):
         plan.lines = plan.lines[:1]
     client.data_object.update(plan)
 
-    with pytest.warns(UserWarning, match=r"leaves out \w+\.lines"):
+    with pytest.raises(ValueError, match=r"leave out \w+\.lines"):
         client.data_object.update(plan, tenant="south")
     assert client.data_object.get_by_id(plan.uuid, class_name=model, tenant="south").lines is None
 
@@ -221,11 +222,11 @@ def test_a_model_s_uuid_that_columns_leaves_out_replaces_its_source_only_if_aske
         client.batch.import_objects([hit], model, columns=["price"], tenant="north", **options)
         return sorted(prices(client, model)[0])
 
-    with pytest.warns(UserWarning, match="""become new objects.* uuid="uuid".* rename={'uuid': None}"""):
-        assert import_price(2) == [1, 2]
-    assert import_price(3, rename={"uuid": None}) == [1, 2, 3]
-    assert import_price(4, if_exists="skip") == [1, 2, 3]
-    assert import_price(5, uuid="uuid") == [2, 3, 5]
+    with pytest.raises(ValueError, match="would be stored again under a new uuid"):
+        import_price(2)
+    assert import_price(3, rename={"uuid": None}) == [1, 3]
+    assert import_price(4, if_exists="skip") == [1, 3]
+    assert import_price(5, uuid="uuid", if_exists="replace") == [3, 5]
 
 
 @pytest.fixture
@@ -263,15 +264,14 @@ def test_a_generator_and_an_upsert_store_a_chain_whose_parents_come_first(client
 
 
 @pytest.mark.since("1.37")
-def test_an_update_keeps_the_hash_of_a_blob_and_a_replacement_warns_that_it_cannot(client, make_class):
+def test_an_update_keeps_the_hash_of_a_blob_and_a_replacement_is_refused(client, make_class):
     model = typed(client.schema.get(make_class(prop("title", "text"), prop("image", "blobHash"))))
     key = client.data_object.create(model(image="cGljdHVyZQ=="))
     photo = client.data_object.get_by_id(key, class_name=model)
 
-    with pytest.warns(UserWarning, match="the update leaves it out"):
-        client.batch.update_objects(model, [{"id": key, "title": "new", "image": photo.image}])
-    assert client.data_object.get_by_id(key, class_name=model).image == photo.image
-
-    with pytest.warns(UserWarning, match="image has a hash in place of its blob"):
+    client.batch.update_objects(model, [{"id": key, "title": "new", "image": photo.image}])
+    with pytest.raises(ValueError, match="image has a hash in place of its blob"):
         client.data_object.replace(photo)
-    assert client.data_object.get_by_id(key, class_name=model).image != photo.image
+
+    found = client.data_object.get_by_id(key, class_name=model)
+    assert (found.title, found.image) == ("new", photo.image)

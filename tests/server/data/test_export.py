@@ -115,7 +115,6 @@ def test_objects_are_those_of_iterate(client, make_class, where, has_references)
 
 
 @pytest.mark.since("1.30")
-@pytest.mark.filterwarnings("ignore:The property .* has the integer")
 @pytest.mark.parametrize("where", [None, EVERYTHING], ids=["all", "filter"])
 @pytest.mark.parametrize("inner_type", ["text", "blob"])
 def test_unusual_values_are_those_of_iterate_on_every_page(client, back_end, make_class, where, inner_type):
@@ -134,8 +133,9 @@ def test_unusual_values_are_those_of_iterate_on_every_page(client, back_end, mak
         {"file": {"Content": "aGFsbG8=", "tags": []}},
         {"file": {}},
     ]
+    rounding = client.with_options(accept=["rounded-integer"])
     for number, values in enumerate(unusual, 1):
-        client.data_object.create(values, name, uuid=UUID(int=number), vector=[0.1, number])
+        rounding.data_object.create(values, name, uuid=UUID(int=number), vector=[0.1, number])
 
     objects = client.data_object.export(name, where=where, vectors=True, batch_size=1, parallel=1).to_dicts()
 

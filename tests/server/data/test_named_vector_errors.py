@@ -34,7 +34,9 @@ def chunk(client, make_class):
 ROW = {"text": "waves"}
 WRITES = {
     "import": lambda client, name, vector: client.batch.import_objects([ROW | {"id": UUID}], name, vector=[vector]),
-    "function": lambda client, name, vector: client.batch.import_objects([{"id": UUID}], name, vector=lambda _: vector),
+    "function": lambda client, name, vector: client.batch.import_objects(
+        [ROW | {"id": UUID}], name, vector=lambda _: vector, if_exists="replace"
+    ),
     "update rows": lambda client, name, vector: client.batch.update_objects(name, [{"id": UUID}], vector=[vector]),
     "create": lambda client, name, vector: client.data_object.create(ROW, name, vector=vector),
     "replace": lambda client, name, vector: client.data_object.replace(ROW, name, UUID, vector=vector),

@@ -143,9 +143,10 @@ def test_the_error_says_what_to_leave_out(strict, only_large, write):
 def test_a_validation_and_a_failed_item_show_the_refusal(client, only_large):
     assert not client.data_object.validate({}, only_large, uid(0), BOTH)["valid"]
 
-    with pytest.warns(UserWarning, match="1 of 1 objects were not stored"):
-        (failed,) = client.batch.import_objects([{"n": 1}], only_large, vector=columns(BOTH)).failed
+    with pytest.raises(BatchError) as raised:
+        client.batch.import_objects([{"n": 1}], only_large, vector=columns(BOTH))
 
+    (failed,) = raised.value.result.failed
     assert (failed.item["vector"], failed.item["vectors"]) == (OLD, {"large": NEW})
 
 

@@ -424,14 +424,14 @@ def test_references_keep_their_order(client, name, tenant):
     assert stored(client, name, tenant=tenant) == before
 
 
-@pytest.mark.filterwarnings("ignore:The property .* has the integer")
 @pytest.mark.not_for("reopened", reason="a file forgets that it is read-only")
 def test_what_the_plan_does_not_name_stays(client, name, back_end):
     details = {"name": "details", "dataType": ["object"], "nestedProperties": typed(isbn="text", pages="int")}
     properties = [*typed(words="text"), details, *typed(least="int", most="int")]
     client.schema.create_class({"class": name, "description": "Articles", "properties": properties})
     isbn = None if back_end.version >= "1.30" else "3"
-    client.data_object.create({"most": 2**63 - 1, "least": -(2**63), "details": {"isbn": isbn, "pages": 1}}, name, ONE)
+    values = {"most": 2**63 - 1, "least": -(2**63), "details": {"isbn": isbn, "pages": 1}}
+    client.with_options(accept=["rounded-integer"]).data_object.create(values, name, ONE)
     client.schema.update_class_shard(name, "READONLY")
     definition, objects = client.schema.get(name), stored(client, name)
 

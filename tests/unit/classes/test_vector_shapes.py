@@ -89,7 +89,7 @@ def client(server):
         ("Poem", {"body": FLAT, "tokens": FLAT}, "the vector tokens of Poem is a multi-vector"),
         ("Poem", {"tokens": np.array(FLAT)}, "the vector tokens of Poem is a multi-vector"),
         ("Verse", FLAT, "the vector of Verse is a multi-vector"),
-        ("Plain", ROWS, "the vector of Plain must be a list of numbers|multi-vectors need a name"),
+        ("Plain", ROWS, "vector (of Plain )?must be a list of numbers|multi-vectors need a name"),
     ],
 )
 def test_a_wrong_shape_is_not_sent(client, server, poems, write, name, vector, text):

@@ -145,8 +145,12 @@ def test_servers_without_the_bug_get_the_text(version):
 
 @pytest.mark.parametrize("version", ["1.24.26", "1.29.0", "1.37.14", "1.38.6", "1.40.0"])
 def test_servers_with_the_bug_do_not(version):
+    client = weaviate.Client(URL, transport=of_version(version))
+
     with pytest.raises(ValueError, match=BLANK):
-        library(of_version(version)).data_object.create(Article(tags=[""]))
+        client.data_object.create(Article(tags=[""]))
+
+    assert not client.schema.exists("Article")
 
 
 def test_the_oldest_servers_lose_objects_from_filters_too():

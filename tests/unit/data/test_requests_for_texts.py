@@ -36,6 +36,8 @@ def test_only_the_chosen_properties_are_transferred(options):
 
 def test_deletions_by_a_field_read_only_the_class_and_only_once():
     client, exchanges = filled("field", ["a.pdf", "b.pdf"], query_api="graphql")
+    client.schema.create_class({"class": "Other"})  # which outdates what the import has read
+    exchanges.clear()
 
     for _ in range(2):
         client.batch.delete_objects("File", A_PDF, dry_run=True)

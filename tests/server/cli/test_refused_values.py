@@ -1,0 +1,74 @@
+"""The commands refuse values that would harm an index of a real server, and name the option that accepts them."""
+
+import json
+
+import pytest
+
+import weaviate
+from tests.support.definitions import ONE, TWO, prop, stored
+from weaviate.cli.command_line import main
+
+pytestmark = pytest.mark.starts_server("1.39")
+
+HARMS = {
+    "blank-text": (prop("value", "text[]", tokenization="field"), [""]),
+    "far-date": (prop("value", "date"), "9999-12-31T00:00:00Z"),
+}
+
+
+@pytest.fixture
+def url(server):
+    url = server("1.39").url
+    yield url
+    with weaviate.Client(url) as client:
+        client.schema.delete_class("RefusedOffer")
+
+
+def offers(url):
+    with weaviate.Client(url) as client:
+        return stored(client, "RefusedOffer")
+
+
+@pytest.mark.parametrize("word", HARMS)
+def test_a_copy_leaves_out_the_objects_that_would_harm_its_target(url, word, tmp_path, capsys):
+    item, value = HARMS[word]
+    path = str(tmp_path / "offers.db")
+    with weaviate.Client(path=path) as local:
+        local.schema.create_class({"class": "RefusedOffer", "properties": [item]})
+        local.data_object.create({"value": value}, "RefusedOffer", ONE)
+        local.data_object.create({}, "RefusedOffer", TWO)
+    copy = ["copy", "--from", path, "--to", url]
+
+    assert (main(copy), offers(url)) == (1, {TWO: {}})
+    errors = capsys.readouterr().err
+    assert f"If you mean it, use --accept {word}" in errors
+    assert "copied 1 object" in errors
+    assert (main([*copy, "--accept", word]), offers(url)) == (0, {ONE: {"value": value}, TWO: {}})
+
+
+@pytest.mark.parametrize("word", HARMS)
+def test_an_import_fails_such_a_row(url, word, tmp_path, capsys):
+    item, value = HARMS[word]
+    path = tmp_path / "offers.jsonl"
+    path.write_text(json.dumps({"id": ONE, "value": value}))
+    with weaviate.Client(url) as client:
+        client.schema.create_class({"class": "RefusedOffer", "properties": [item]})
+    command = ["import", str(path), "--class", "RefusedOffer", "--url", url]
+
+    assert (main(command), offers(url)) == (1, {})
+    assert f"If you mean it, use --accept {word}" in capsys.readouterr().err
+    assert (main([*command, "--accept", word]), offers(url)) == (0, {ONE: {"value": value}})
+
+
+def test_a_schema_change_stops_before_it_indexes_a_blank_text(url, tmp_path, capsys):
+    item, value = HARMS["blank-text"]
+    path = tmp_path / "schema.json"
+    path.write_text(json.dumps({"class": "RefusedOffer", "properties": [item]}))
+    with weaviate.Client(url) as client:
+        client.schema.create_class({"class": "RefusedOffer", "properties": [prop("value", "text[]")]})
+        client.data_object.create({"value": value}, "RefusedOffer", ONE)
+    command = ["schema", "apply", str(path), "--url", url, "--yes", "--no-alias", "--accept", "writers"]
+
+    assert main(command) == 1
+    assert "If you mean it, use --accept blank-text" in capsys.readouterr().err
+    assert (main([*command, "--accept", "blank-text"]), offers(url)) == (0, {ONE: {"value": value}})

@@ -1,0 +1,126 @@
+"""An input for each rule of `weaviate/_write/rules.py`, and what must come of it. A new rule needs a case here."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection
+from datetime import UTC, datetime
+from typing import Any, NamedTuple
+
+import weaviate
+from tests.unit.write.write_paths import CONTAINERS, ITEM, OBJECTS, OWN, TABLES, TYPED, embed
+from weaviate._core.definitions import properties_by_name, without_properties
+from weaviate._write import classes, names, origins, values, vectors
+from weaviate._write.write import ALL, PATCHES, Rule
+
+USUAL = CONTAINERS.keys() - {"selected object"}
+ROWS = [[1.0, 2.0], [3.0, 4.0]]
+
+
+class Result(NamedTuple):
+    """What a write has left: the stored object, the class, and the requests."""
+
+    kind: str
+    item: dict
+    definition: dict
+    requests: list
+
+
+def has_written_values(case: Case, result: Result) -> bool:
+    return all(result.item["properties"].get(name) == value for name, value in case.values.items())
+
+
+class Case(NamedTuple):
+    """A write of `values` and `vector`, by each path of these `kinds`, in each of these `containers`.
+
+    Where the rule runs, the write must fail with a text that matches `refusal`, and change nothing. Without a
+    `refusal`, and on the rule's other paths, `is_right` must hold for the result. `may_refuse` matches the errors of
+    the containers and jobs that check the input themselves, before the rule can correct it.
+    """
+
+    rule: Rule
+    values: dict
+    refusal: str | None = None
+    is_right: Callable[[Case, Result], bool] = has_written_values
+    vector: Any = None
+    containers: Collection[str] = USUAL
+    kinds: Collection[str] = ALL
+    definition: dict = ITEM
+    may_refuse: str | None = None
+
+
+def has_own_vector(_, result):
+    # A copy can have only the vectors that its original was read with.
+    return result.item["vectors"].get("own") == (None if result.kind == "create" else OWN)
+
+
+def leaves_no_dead_vector(_, result):
+    has_lost_it = result.kind != "create" and "own" not in result.item["vectors"]
+    return not (has_lost_it and any(each.method == "PUT" for each in result.requests))
+
+
+def has_no_note_in_its_vector(_, result):
+    return "note" not in result.item["properties"] and result.item["vectors"].get("body") != embed(["salary"])[0]
+
+
+def has_declared_tokenization(_, result):
+    return properties_by_name(result.definition)["codes"]["tokenization"] == "field"
+
+
+CASES = {
+    "title beside Title": Case(
+        names.ONE_SPELLING,
+        {"title": "waves", "Title": "storms"},
+        "leave one out|both|same property",
+        containers=USUAL - OBJECTS,
+    ),
+    "an integer beyond 2**53": Case(values.ROUNDED_INTEGER, {"count": 2**60 + 1}, "is 1152921504606846977, "),
+    "a third field of a place": Case(
+        values.PLACE_FIELDS, {"place": {"latitude": 1.5, "longitude": 2.5, "height": 3}}, "height"
+    ),
+    "a hash for a blobHash": Case(values.HASHED_TWICE, {"scan": "ab" * 32}, "has a hash in place of its blob"),
+    "a blank text in a field": Case(values.BLANK_TEXT, {"codes": ["a-1", ""]}, "Item.codes has a blank text"),
+    "a far date": Case(values.FAR_DATE, {"day": datetime(9999, 12, 31, tzinfo=UTC)}, "Item.day is 9999-12-31"),
+    "1.0 for an int": Case(values.WHOLE_FLOATS, {"count": 1.0}, may_refuse="count must be int"),
+    "nested lists as the vector": Case(vectors.VECTOR_SHAPE, {"count": 1}, "list of lists|need a name", vector=ROWS),
+    "nested lists as a named vector": Case(vectors.VECTOR_SHAPE, {"count": 1}, "list of lists", vector={"own": ROWS}),
+    "a selection that is written whole": Case(
+        origins.UNREAD_VALUES,
+        {"title": "waves"},
+        "has only what a query selected",
+        containers={"selected object"},
+        kinds={"add", "import"},  # `replace` takes no selection at all
+    ),
+    "a list that was read in part": Case(
+        origins.PARTIAL_LISTS, {}, "would erase remark", containers={"selected object"}, kinds=PATCHES
+    ),
+    "an object that is written back": Case(
+        origins.OWN_VECTORS, {"count": 1}, is_right=has_own_vector, containers={"read object"}
+    ),
+    "a write without a named vector": Case(vectors.DEAD_VECTOR, {"title": "waves"}, is_right=leaves_no_dead_vector),
+    "None for an embedded text": Case(
+        vectors.KEPT_TEXT,
+        {"title": "waves", "note": None},
+        "keep it in the vector",
+        is_right=has_no_note_in_its_vector,
+        containers=USUAL - {"dataframe"},  # its None is an empty cell
+    ),
+    "the last text of a vector becomes empty": Case(
+        vectors.EMPTIED_VECTOR, {"title": "waves", "note": ""}, "leave it in the index"
+    ),
+    "None for the text of an Embed": Case(
+        vectors.KEPT_EMBEDDING,
+        {"title": None},
+        "still find the object by its old one",
+        vector=weaviate.Embed(embed, "title"),
+        containers=USUAL - TABLES,
+        kinds={"bulk patch"},  # other patches take no `Embed`, and a whole write has no old vector
+    ),
+    "a property that the class lacks": Case(
+        classes.DECLARED_CLASS,
+        {"codes": ["a-1"]},
+        is_right=has_declared_tokenization,
+        containers=USUAL & TYPED,
+        definition=without_properties(ITEM, ["codes"]),
+        may_refuse="Item has no property 'codes'. Correct the name",
+    ),
+}

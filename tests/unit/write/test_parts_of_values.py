@@ -1,0 +1,68 @@
+"""A query can select a part of a nested value. Writing that part back must not erase the rest."""
+
+import pytest
+
+from tests.support.definitions import ONE, TWO, declare, stored, typed
+from tests.support.tools import generated_module
+from weaviate.exceptions import BatchError
+
+FIELDS = typed(label="text", remark="text")
+ORDER = {
+    "class": "Order",
+    "properties": [*typed(code="text"), declare("lines", "object[]", *FIELDS), declare("gift", "object", *FIELDS)],
+}
+TEA = {"label": "tea", "remark": "urgent"}
+
+
+@pytest.fixture(scope="module")
+def order(tmp_path_factory):
+    return generated_module(tmp_path_factory.mktemp("shop") / "parted_shop.py", {"classes": [ORDER]}).Order
+
+
+@pytest.fixture
+def client(client):
+    client.schema.create_class(ORDER)
+    client.data_object.create({"code": "a", "lines": [{"label": "cups"}]}, "Order", ONE)
+    client.data_object.create({"code": "b", "lines": [TEA]}, "Order", TWO)
+    return client
+
+
+@pytest.mark.parametrize("is_changed", [False, True])
+def test_an_update_by_a_filter_fails_only_the_matches_that_would_lose_fields(client, order, is_changed):
+    first = client.query.get(order, [order.lines.label]).with_where(order.code == "a").first()
+    if is_changed:
+        first.lines = [*first.lines]
+
+    with pytest.raises(BatchError, match="would erase remark") as raised:
+        client.batch.update_objects(order, first, all_objects=True)
+
+    assert [each.uuid for each in raised.value.result.failed] == [TWO]
+    assert stored(client, "Order")[TWO]["lines"] == [TEA]
+
+
+def test_a_list_that_is_assigned_without_reading_it_replaces_the_stored_one(client, order):
+    second = client.query.get(order, [order.lines.label]).with_where(order.code == "b").first()
+    second.lines = []
+
+    client.data_object.update(second)
+
+    assert stored(client, "Order")[TWO] == {"code": "b", "lines": []}
+
+
+def test_a_whole_write_does_not_erase_the_unselected_fields_of_a_nested_object(client, order):
+    client.data_object.update({"gift": TEA}, "Order", TWO)
+    second = client.query.get(order, [order.code, order.lines, order.gift.label]).with_where(order.code == "b").first()
+
+    with pytest.raises((BatchError, ValueError), match=r"would erase gift\.remark"), client.batch as batch:
+        batch.add_data_object(second, uuid=TWO)
+
+    assert stored(client, "Order")[TWO]["gift"] == TEA
+
+
+def test_a_whole_write_of_all_fields_passes_although_some_are_empty(client, order):
+    with client.batch as batch:
+        for each in client.query.get(order).do():
+            each.code = "c"
+            batch.add_data_object(each, uuid=each.uuid)
+
+    assert [each["code"] for each in stored(client, "Order").values()] == ["c", "c"]

@@ -1,0 +1,25 @@
+"""The places in `rules.py` that are known to matter. Each reason names the earlier and the later rules."""
+
+import pytest
+
+from weaviate._write import classes, names, origins, values, vectors
+from weaviate._write.rules import RULES
+
+
+def but(*rules):
+    return [rule for rule in RULES if rule not in rules]
+
+
+ORDER = {
+    "the other rules take each key for a property of its own": ([names.ONE_SPELLING], but(names.ONE_SPELLING)),
+    "a hash that is left out changes no source of a vector": ([values.HASHED_TWICE], [vectors.EMPTIED_VECTOR]),
+    "the shape of a stored vector needs no check": ([vectors.VECTOR_SHAPE], [origins.OWN_VECTORS]),
+    "a write that would erase values needs no vectors": ([origins.UNREAD_VALUES], [origins.OWN_VECTORS]),
+    "a vector that is kept is not dead": ([origins.OWN_VECTORS], [vectors.DEAD_VECTOR]),
+    "a refused write leaves no class behind": (but(classes.DECLARED_CLASS), [classes.DECLARED_CLASS]),
+}
+
+
+@pytest.mark.parametrize(("earlier", "later"), ORDER.values(), ids=ORDER)
+def test_the_order_of_the_rules(earlier, later):
+    assert max(map(RULES.index, earlier)) < min(map(RULES.index, later))
