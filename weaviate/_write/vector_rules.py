@@ -14,8 +14,9 @@ The server compares the old and the new texts to decide whether it embeds an obj
 * It keeps the old vector if nothing is left to embed.
 * It reads stored dates and uuids as strings, so a patch embeds them, unlike a write of the whole object.
 
-A bulk update empties a text before removing it, and sends the stored vectors with the patch. The last three bugs have
-no workaround: it would have to write values that the caller did not give, and could undo another writer's change.
+A bulk update empties a text before removing it, and sends the stored vectors with the patch. A single update refuses
+to remove a text, and `own_vectors` keeps its vectors. The last three bugs have no workaround in a patch: it would have
+to write values that the caller did not give, and could undo another writer's change.
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/merge.go#L247
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modules/compare.go#L113
 https://github.com/weaviate/weaviate/pull/11789

@@ -49,7 +49,8 @@ class TypedClient(Client[RestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
-        * `accept`: the harms that writes may do, by the names that their errors give. Default: as in this client.
+        * `accept`: the rules for writes to turn off, by the words that their errors name, such as `["far-date"]`.
+          Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
@@ -67,7 +68,8 @@ class TypedClient(Client[RestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
-        * `accept`: the harms that writes may do, by the names that their errors give. Default: as in this client.
+        * `accept`: the rules for writes to turn off, by the words that their errors name, such as `["far-date"]`.
+          Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
@@ -84,7 +86,8 @@ class TypedClient(Client[RestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
-        * `accept`: the harms that writes may do, by the names that their errors give. Default: as in this client.
+        * `accept`: the rules for writes to turn off, by the words that their errors name, such as `["far-date"]`.
+          Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
 
@@ -136,7 +139,8 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
-        * `accept`: the harms that writes may do, by the names that their errors give. Default: as in this client.
+        * `accept`: the rules for writes to turn off, by the words that their errors name, such as `["far-date"]`.
+          Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
@@ -154,7 +158,8 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
-        * `accept`: the harms that writes may do, by the names that their errors give. Default: as in this client.
+        * `accept`: the rules for writes to turn off, by the words that their errors name, such as `["far-date"]`.
+          Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
@@ -171,7 +176,8 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
-        * `accept`: the harms that writes may do, by the names that their errors give. Default: as in this client.
+        * `accept`: the rules for writes to turn off, by the words that their errors name, such as `["far-date"]`.
+          Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
 
