@@ -10,6 +10,7 @@ Each run has a process of its own.
 from __future__ import annotations
 
 import argparse
+import json
 import sys
 import tempfile
 from itertools import count
@@ -17,10 +18,11 @@ from pathlib import Path
 from statistics import median
 from typing import NamedTuple
 
+from weaviate_codegen.cli import main as codegen
+
 from benchmarks.harness import Case, print_table
 from tests.support import servers
 from tests.support.definitions import prop
-from tests.support.tools import generated_module
 
 CHUNK = {
     "class": "Chunk",
@@ -113,7 +115,8 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=3, help="the number of runs of each way")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
-        generated_module(Path(folder, "sync_library.py"), {"classes": [CHUNK]})
+        Path(folder, "schema.json").write_text(json.dumps(CHUNK))
+        codegen(["classes", f"--schema={folder}/schema.json", f"--out={folder}/sync_library.py"])
         for size in options.sizes:
             with servers.temporary("1.39") as server:
                 print_costs(folder, server.url, size, options.rounds)

@@ -15,7 +15,7 @@ from weaviate.exceptions import QueryValueError
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest
     from weaviate._query.staged_query import StagedQuery
-    from weaviate._server.declared_vectors import DeclaredClass, DeclaredVector
+    from weaviate._server.declared_vectors import Declarations, DeclaredClass, DeclaredVector
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
@@ -23,18 +23,25 @@ if TYPE_CHECKING:
 def with_declared_vectors(query: StagedQuery) -> Flow[StagedQuery]:
     """Return the query with a vector in place of each text that the client embeds, or else the same query."""
     connection = query.context.connection
-    if connection.embeds is None or query.words.isdisjoint({"hybrid", "nearText"}):
+    embeds: Declarations = connection.embeds
+    if query.words.isdisjoint({"hybrid", "nearText"}):
         return query
     changed: dict[int, ClassRequest] = {}
     for _, request in query.classes():
         name = _search_with_text(request)
-        declared = name and (yield from connection.embeds.find(connection, request.class_name, query.model_of(request)))
+        if not name:
+            continue
+        declared = yield from embeds.find(connection, request.class_name, query.model_of(request))
         if declared and (vectors := _targets(declared, request.arguments[name])):
-            changed[id(request)] = yield from (_near if name == "nearText" else _hybrid)(request, vectors)
-    return query.with_requests(lambda each: changed.get(id(each), each), "embed") if changed else query
+            with_vector = _near if name == "nearText" else _hybrid
+            changed[id(request)] = yield from with_vector(request, vectors)
+    if not changed:
+        return query
+    return query.with_requests(lambda each: changed.get(id(each), each), "embed")
 
 
 def _search_with_text(request: ClassRequest) -> str:
+    """Return the name of the request's search if it needs the vector of a text, and otherwise ""."""
     hybrid = section(request.arguments, "hybrid")
     if hybrid and not (hybrid.get("vector") or hybrid.get("searches") or hybrid.get("alpha") == 0):
         return "hybrid"
@@ -61,7 +68,10 @@ def _near(request: ClassRequest, vectors: dict[str, DeclaredVector]) -> Flow[Cla
     search = request.arguments["nearText"]
     concepts = listed(search.get("concepts"))
     if len(concepts) != 1 or any(search.get(key) for key in ("autocorrect", "moveAwayFrom", "moveTo")):
-        raise QueryValueError("with embed, nearText takes one text, without moveTo, moveAwayFrom or autocorrect")
+        raise QueryValueError(
+            "with embed, nearText takes one text, without moveTo, moveAwayFrom or autocorrect: join the texts, or "
+            "compute a vector for with_near_vector"
+        )
     computed: JsonObject = {}
     for name, vector in vectors.items():
         computed[name] = yield from _query_vector(vector, concepts[0])

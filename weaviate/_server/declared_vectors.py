@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from inspect import iscoroutinefunction
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from weaviate._core.arguments import DEFAULT_VECTOR, class_name_of, get_vector, property_name_of, type_name
+from weaviate._core.arguments import DEFAULT_VECTOR, class_name_of, get_vector, has_rows, property_name_of, type_name
 from weaviate._core.definitions import (
     UNNAMED,
     data_type_of,
@@ -88,7 +88,8 @@ class DeclaredVector(NamedTuple):
     def fitted(self, vector: Any) -> list[Any]:
         """Return a checked vector, without the outer axis of the shape (1, n) unless it is a multi-vector."""
         values = get_vector(vector)
-        return values[0] if len(values) == 1 and isinstance(values[0], list) and not self.is_multi else values
+        is_one_row = len(values) == 1 and has_rows(values)
+        return get_vector(values[0]) if is_one_row and not self.is_multi else values
 
 
 @dataclass(frozen=True)

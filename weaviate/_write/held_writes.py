@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from weaviate.classes.record import Model
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+    from weaviate.types import AnyDict, JsonObject
 
 GROUP_SIZE = 100
 """The maximum number of writes whose stored objects are read together."""
@@ -74,12 +74,19 @@ def check_or_hold(target: TargetInCall, write: Write) -> Flow[HeldWrite | None]:
     return None
 
 
-def hold_for_embed(target: Target, values: JsonObject, vector: Any) -> HeldWrite | None:
+def hold_for_embed(
+    connection: BaseConnection,
+    name: str,
+    model: type[Model] | None,
+    tenant: str | None,
+    values: AnyDict,
+    vector: Any,
+) -> HeldWrite | None:
     """Hold a write that has passed the rules, unless its class is known to have no declared vector."""
-    if not target.connection.embeds.may_declare(target.connection, target.class_name, target.model):
+    if connection.embeds is None or not connection.embeds.may_declare(connection, name, model):
         return None
     write = Write(None, marks.plain(values), _copied(vector), None, 0)
-    return HeldWrite(target.class_name, target.model, target.tenant, write, has_passed_rules=True)
+    return HeldWrite(name, model, tenant, write, has_passed_rules=True)
 
 
 def _copied(vector: Any) -> Any:

@@ -15,6 +15,7 @@ from weaviate._write.write import PATCHES, UNREADABLE, WHOLE, Refusal, Rule
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
+    from weaviate._server.declared_vectors import Declarations
     from weaviate._write.write import Target, Write
     from weaviate.classes.record import Model
     from weaviate.connect.flow import Flow
@@ -101,7 +102,7 @@ def _keep_own_vectors(target: Target, write: Write) -> Flow[None]:
     definition = yield from target.definition()
     known = omit(vectors_by_name(definition) or {UNNAMED: {}}, *dropped_vectors(definition))
     lacking = write.lacks([name for name, each in known.items() if module_of(each) == "none"], definition)
-    embeds = target.connection.embeds
+    embeds: Declarations | None = target.connection.embeds
     if embeds and (declared := (yield from embeds.find(target.connection, target.class_name, target.model))):
         # These are computed from the texts that are written. A vector that was read may be that of a former text.
         lacking = [name for name in lacking if not any(name in vector.names for vector in declared.vectors)]

@@ -148,18 +148,18 @@ def test_a_blocking_update_calls_the_model_in_the_callers_thread(declare, class_
     assert (threads == {threading.current_thread()}) != back_end.is_asyncio
 
 
+def add_in_block(client, each):
+    with client.batch as batch:
+        batch.add_data_object(each, uuid=each.uuid)
+
+
 WRITES = {
     "replace": lambda client, each: client.data_object.replace(each),
     "update": lambda client, each: client.data_object.update(each),
     "update_objects": lambda client, each: client.batch.update_objects(type(each), [each]),
     "import": lambda client, each: client.batch.import_objects([each], type(each), uuid=lambda row: row.uuid),
-    "block": lambda client, each: add_in_block(client, each),  # noqa: PLW0108
+    "block": add_in_block,
 }
-
-
-def add_in_block(client, each):
-    with client.batch as batch:
-        batch.add_data_object(each, uuid=each.uuid)
 
 
 @pytest.mark.parametrize("write", WRITES)
@@ -275,7 +275,7 @@ class TestAFailingModel:
             raise OSError
 
         client = declare()
-        with pytest.raises(OSError):  # noqa: PT011
+        with pytest.raises(OSError):
             client.batch.update_objects(class_name, rows(), upsert=True)
         assert len(assert_vectors_fit(client, class_name)) == 1
 

@@ -31,7 +31,7 @@ class Class:
     def follow(self, error, **names):
         """Run the call that an error names."""
         call = re.search(r"call (batch\..*\))", str(error))[1]
-        eval(call, {"batch": self.client.batch, **names})  # noqa: S307
+        eval(call, {"batch": self.client.batch, **names})
 
 
 @pytest.fixture
@@ -193,6 +193,15 @@ class TestRefusalsBeforeTheFirstWrite:
         with pytest.raises(ValueError, match="delete_missing needs a named key.*uuid='id'"):
             sync("first")
         assert [sync(text, uuid="id").deleted for text in ("first", "changed")] == [9, 0]
+
+    def test_of_rows_that_would_erase_a_value(self, filled):
+        without_title = [{"doc": "report.md#0", "text": "tides"}]
+        with pytest.raises(ValueError, match="would erase title.*An update takes no delete_missing"):
+            filled.sync(without_title)
+        assert filled.keys() == KEYS
+
+        assert filled.sync([without_title[0] | {"title": "report.md"}]).deleted == 8
+        assert filled.sync(without_title, if_exists="replace").stored == 1
 
     def test_of_an_update(self, filled, chunk):
         with pytest.raises(TypeError, match="delete_missing"):

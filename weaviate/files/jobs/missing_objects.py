@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import properties_by_name
@@ -124,10 +124,10 @@ class MissingObjects:
                 )
 
 
-def _filter_of(scope: object) -> JsonObject | None:
+def _filter_of(scope: Any) -> JsonObject | None:
     """Check the argument `delete_missing`, and return its filter, or None for all objects."""
-    advice = 'delete_missing must be a filter such as Chunk.doc == "a.md", or "all"'
-    if isinstance(scope, bool):  # `chunk.doc == "a.md"`, with an object in place of its class
+    advice = 'delete_missing must be a filter such as Chunk.doc == "a.pdf", or "all"'
+    if isinstance(scope, bool):  # `chunk.doc == "a.pdf"`, with an object in place of its class
         raise TypeError(f"{advice}, {scope} was given")
     if not isinstance(scope, str):
         return plain_where(scope, "delete_missing", is_strict=True)
@@ -137,7 +137,7 @@ def _filter_of(scope: object) -> JsonObject | None:
 
 
 def _refuse_patterns_of_words(where: JsonObject | None, definition: JsonObject) -> None:
-    """Raise for `Like` on a text that is split into words, where "report*" also matches "old/report.md"."""
+    """Raise for `Like` on a text that is split into words, where "report*" also matches "old/report.pdf"."""
     for clause in conditions(where):
         path = listed(clause["path"])
         tokenization = properties_by_name(definition).get(path[0], {}).get("tokenization")

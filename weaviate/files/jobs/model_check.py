@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import math
 import struct
-from itertools import chain
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import has_rows
@@ -69,7 +68,11 @@ def as_numbers(vector: Any) -> list[Any]:
 
 def _difference(old: list[Any], new: list[Any]) -> float:
     """Return the distance of two vectors or multi-vectors, as a share of the length of the first."""
-    old, new = (list(chain(*each)) if has_rows(each) else each for each in (old, new))
+    old, new = _flat(old), _flat(new)
     if not old or len(old) != len(new):
         return math.inf
     return math.dist(old, new) / (math.hypot(*old) or 1)
+
+
+def _flat(vector: list[Any]) -> list[float]:
+    return [number for row in vector for number in row] if has_rows(vector) else vector

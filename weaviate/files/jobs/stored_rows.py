@@ -44,6 +44,8 @@ _REUSE_SECONDS = 10.0
 """The same with `embed`, where each lookup pays for a check of the model."""
 _HELD_BYTES = 4 * PART_BYTES
 
+_IN_A_SYNC = "An update takes no delete_missing, so a sync keeps such a value only if its rows have it"
+
 
 class StoredRows:
     """The stage that holds rows back until their objects were read. It comes before `Embed`, which costs money.
@@ -184,6 +186,8 @@ class StoredRows:
         try:
             yield from rules.check(target, row)
         except Refusal as refusal:
+            if planner.request.delete_missing is not None:
+                raise Refusal(f"{refusal}. {_IN_A_SYNC}") from None
             earlier = self._held[0].numbers[0]
             if not earlier or row.marks == marks.PARTIAL or self._is_rehearsal or planner.is_dry:
                 raise
