@@ -161,7 +161,8 @@ class _Programs:
             await self._time.sleep(call.sleep)
 
     async def _import(self, call, client):
-        result = await _done(client.batch.import_objects(_rows(call), self._name, tenant=call.tenant, progress=False))
+        options = {"tenant": call.tenant, "progress": False, "if_exists": "replace", "raise_on_error": False}
+        result = await _done(client.batch.import_objects(_rows(call), self._name, **options))
         return result.failed
 
     async def _update(self, call, client):

@@ -8,7 +8,7 @@ import weaviate
 from tests.support.definitions import ONE, THREE, TWO, prop, stored, uid
 from tests.support.stand_ins import META, NO_MESSAGES, URL, ScriptedLocalMode, answer
 from tests.unit.batch.fault_server import batch_on
-from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.exceptions import BatchError, UnexpectedStatusCodeException
 
 PLAIN = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
 SMALL, LARGE = [1.0, 0.0], [0.0, 1.0]
@@ -115,8 +115,9 @@ def test_a_row_with_references_that_fails_for_another_reason_is_sent_once(client
     create_pages(client)
     client.data_object.create({"n": 2}, "Page", TWO, SMALL)
 
-    with pytest.warns(UserWarning, match="dimensions must match"):
-        result = batch.import_objects([{"id": ONE, "n": 1, "parent": link(TWO)}], "Page", vector=[[1.0, 2.0, 3.0]])
+    with pytest.raises(BatchError, match="dimensions must match") as raised:
+        batch.import_objects([{"id": ONE, "n": 1, "parent": link(TWO)}], "Page", vector=[[1.0, 2.0, 3.0]])
+    result = raised.value.result
 
     assert [(item.uuid, item.attempts) for item in result.failed] == [(ONE, 1)]
 
@@ -129,8 +130,9 @@ def test_a_row_is_not_sent_again_because_another_one_refers_to_a_later_row(clien
     rows = [{"id": ONE, "parent": link(THREE)}, {"id": TWO, "author": nobody}, {"id": THREE, "n": 3}]
     batch.configure(weaviate_error_retries=weaviate.WeaviateErrorRetryConf(1))
 
-    with pytest.warns(UserWarning, match="1 of 3 objects were not stored"):
-        result = batch.import_objects(rows, "Page")
+    with pytest.raises(BatchError, match="2 of 3 objects were stored") as raised:
+        batch.import_objects(rows, "Page")
+    result = raised.value.result
 
     assert [(item.uuid, item.attempts) for item in result.failed] == [(TWO, 2)]
 
@@ -140,8 +142,9 @@ def test_a_row_fails_if_its_reference_to_a_later_one_is_rejected(client, server)
     rejection = {"result": {"status": "FAILED", "errors": {"error": [{"message": "the disk is full"}]}}}
     server.answers["/v1/batch/references"] = answer(200, [rejection])
 
-    with pytest.warns(UserWarning, match="the disk is full"):
-        result = client.batch.import_objects([{"id": ONE, "parent": link(TWO)}, {"id": TWO, "n": 2}], "Page")
+    with pytest.raises(BatchError, match="the disk is full") as raised:
+        client.batch.import_objects([{"id": ONE, "parent": link(TWO)}, {"id": TWO, "n": 2}], "Page")
+    result = raised.value.result
 
     assert [item.uuid for item in result.failed] == [ONE]
 

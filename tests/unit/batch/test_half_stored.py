@@ -10,6 +10,7 @@ from tests.unit.batch.fault_server import FaultServer, batch_on
 from weaviate import Retry, UnexpectedStatusCodeException, WeaviateErrorRetryConf
 from weaviate._core.objects import ObjectContent
 from weaviate._server.error_texts import is_half_stored, waits_for
+from weaviate.exceptions import BatchError
 from weaviate.migration.object_access import ObjectAccess
 
 IDS = [str(UUID(int=number)) for number in range(4)]
@@ -119,8 +120,10 @@ def test_an_update_does_not_send_a_half_stored_object_again_after_a_restart(upse
     client = weaviate.Client(URL, transport=server)
     client.data_object.create({"n": 0}, "Article", IDS[0])
 
-    with pytest.warns(UserWarning, match="half stored"):
-        (item,) = client.batch.update_objects("Article", [{"id": IDS[0], "n": 1}], upsert=upsert).failed
+    with pytest.raises(BatchError, match="half stored") as raised:
+        client.batch.update_objects("Article", [{"id": IDS[0], "n": 1}], upsert=upsert)
+
+    (item,) = raised.value.failed
 
     assert (item.stored, item.attempts) == (None, 1)
     assert [each.method for each in server.requests].count("PATCH") == 1

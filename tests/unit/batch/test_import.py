@@ -93,9 +93,9 @@ def test_refused_objects_were_never_sent(batch):
     rows = [{"n": 1}, {"price": Fraction(99, 10)}, Row({1}), {"n": 2}]
 
     with pytest.warns(UserWarning, match="^2 of 4 objects"):
-        result = batch.import_objects(rows, "Book")
+        result = batch.import_objects(rows, "Book", raise_on_error=False)
     with pytest.warns(UserWarning, match="^4 of 4 objects"):
-        rejected = batch.import_objects([{"n": 1}] * 4, "Nowhere")
+        rejected = batch.import_objects([{"n": 1}] * 4, "Nowhere", raise_on_error=False)
 
     assert [(item.index, item.object) for item in result.refused] == [(1, rows[1]), (2, rows[2])]
     assert "Fraction" in result.refused[0].reason
@@ -113,9 +113,9 @@ def test_objects_that_can_t_be_sent_are_reported_like_rejected_ones(batch):
     rows = [{"n": 1}, {"price": Fraction(99, 10)}, {"made": NOON}, 5, {"price": float("nan")}]
 
     with pytest.warns(UserWarning, match=r"^4 of 5 objects were not stored.*See result\.failed$") as caught:
-        result = batch.import_objects(rows, "Book", uuid=lambda row: ID, progress=False)
+        result = batch.import_objects(rows, "Book", uuid=lambda row: ID, progress=False, raise_on_error=False)
     with pytest.warns(UserWarning, match=f"^2 of 2 objects were not stored, first: .* {LOST}"):
-        rejected = batch.import_objects(rows[:1] * 2, "Nowhere")
+        rejected = batch.import_objects(rows[:1] * 2, "Nowhere", raise_on_error=False)
 
     assert (result.read, result.stored, result.number_errors) == (5, 1, 4)
     assert [item.item["properties"] for item in result.failed] == rows[1:]
@@ -128,7 +128,7 @@ def test_objects_that_can_t_be_sent_are_reported_like_rejected_ones(batch):
 def test_a_failed_object_has_the_number_of_its_row(batch):
     rows = [{"n": 0}, {"n": Fraction(1)}, {"n": 2}]
 
-    result = batch.import_objects(rows, "Nowhere")
+    result = batch.import_objects(rows, "Nowhere", raise_on_error=False)
 
     assert {item.index: item.item["properties"] for item in result.failed} == dict(enumerate(rows))
 
@@ -138,7 +138,7 @@ def test_a_misspelled_column_is_reported(server, batch, argument):
     rows = [{"title": "a", "embedding": [1, 2]}] * 3
 
     with pytest.warns(UserWarning, match=f"3 of 3 objects.*{argument}='embeding' is not a key.*title, embedding"):
-        result = batch.import_objects(rows, "Book", **{argument: "embeding"})
+        result = batch.import_objects(rows, "Book", raise_on_error=False, **{argument: "embeding"})
 
     assert (result.stored, len(result.failed), server.batches) == (0, 3, [])
 

@@ -37,14 +37,19 @@ def encoded(properties=None, vector=None, tenant=None):
         (np.array([0.5, 1.5], dtype=">f4"), [0.5, 1.5]),
         (np.array([0.5]), [0.5]),
         (array.array("d", [0.5, 1.5]), [0.5, 1.5]),
-        ([[0.5], [1.5]], [[0.5], [1.5]]),
-        (np.ones((2, 3)), [[1, 1, 1], [1, 1, 1]]),
     ],
     ids=repr,
 )
 def test_vectors(vector, expected):
     assert encoded(vector=vector) == {"class": "Article", "properties": {}, "id": ID, "vector": expected}
     assert encoded(vector={"a b": vector, "c": [1]})["vectors"] == {"a b": expected, "c": [1]}
+
+
+@pytest.mark.parametrize(("rows", "expected"), [([[0.5], [1.5]], [[0.5], [1.5]]), (np.ones((2, 3)), [[1, 1, 1]] * 2)])
+def test_a_multi_vector_needs_a_name(rows, expected):
+    assert encoded(vector={"a b": rows, "c": [1]})["vectors"] == {"a b": expected, "c": [1]}
+    with pytest.raises(ValueError, match="A multi-vector needs its name"):
+        encoded(vector=rows)
 
 
 @pytest.mark.parametrize(

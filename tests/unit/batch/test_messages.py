@@ -265,7 +265,7 @@ def test_vectors_arrive_exactly(numbers):
 
 @pytest.mark.parametrize(
     "vector",
-    [[], [[0.5], [1.5]], [np.array([0.5]), np.array([1.5])], {"a": [[0.5], [1.5]]}, {}, [0.5, 3e38]],
+    [[], {"a": [np.array([0.5]), np.array([1.5])]}, {"a": [[0.5], [1.5]]}, {}, [0.5, 3e38]],
     ids=repr,
 )
 def test_vectors_that_messages_lack_are_sent_by_rest(vector):

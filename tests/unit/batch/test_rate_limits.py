@@ -37,7 +37,7 @@ class Limited(FaultServer):
 
 
 def send(batch, count, **options):
-    return batch.import_objects([{"n": number} for number in range(count)], "Article", **options)
+    return batch.import_objects([{"n": number} for number in range(count)], "Article", raise_on_error=False, **options)
 
 
 @pytest.mark.parametrize("use_messages", [False, True])

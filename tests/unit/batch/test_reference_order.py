@@ -75,7 +75,7 @@ def test_rows_whose_references_were_checked_before_their_tenant_was_created_are_
         client.schema.create_class(PAPER | {"multiTenancyConfig": {"enabled": True}})
         client.schema.add_class_tenants("Paper", ["ada"])
         rows = [{"id": first, "cites": [second]}, {"id": second, "cites": [first]}]
-        client.batch.import_objects(rows, "Paper", tenant="ada")
+        client.batch.import_objects(rows, "Paper", tenant="ada", raise_on_error=False)
         papers = list(client.data_object.iterate("Paper", tenant="ada"))
 
     assert [len(paper["properties"]["cites"]) for paper in papers] == [1] * stored

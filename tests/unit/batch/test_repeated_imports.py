@@ -111,7 +111,7 @@ def test_an_island_with_objects_of_other_requests_is_left_to_repair_index_which_
     client.batch.configure(batch_size=10, dynamic=False)
 
     with pytest.warns(UserWarning, match="2 of 20 objects were not stored"):
-        result = client.batch.import_objects(note_rows(20), "Note")
+        result = client.batch.import_objects(note_rows(20), "Note", raise_on_error=False)
 
     assert [(each.uuid, ADVICE in each.reason) for each in result.failed] == [(uid(12), True), (uid(19), True)]
     assert server.reindexed == []
@@ -133,7 +133,7 @@ def test_a_first_row_with_a_vector_of_the_wrong_length_does_not_hide_a_gap(kille
     wrong = {"id": uid(50), "number": 50, "vector": [1.0]}
 
     with pytest.warns(UserWarning, match="1 of 11"):
-        killed.client().batch.import_objects([wrong, *SMALL], "Note")
+        killed.client().batch.import_objects([wrong, *SMALL], "Note", raise_on_error=False)
 
     assert killed.gaps == set()
 
@@ -253,7 +253,7 @@ def test_new_rows_among_stored_ones_cost_a_second_count(killed):
 def test_rows_without_vectors_cost_no_further_request(killed):
     rows = [{"id": row["id"], "number": row["number"]} for row in SMALL]
 
-    assert requests_of(killed, rows, "Note") == ["GET /schema/Note", "POST /batch/objects"]
+    assert requests_of(killed, rows, "Note", if_exists="replace") == ["GET /schema/Note", "POST /batch/objects"]
 
 
 def test_an_import_without_repairs_or_keys_makes_no_search(killed):

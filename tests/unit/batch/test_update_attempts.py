@@ -52,7 +52,7 @@ def server():
 def update(server, clock):
     def update(rows, *, dry_run=False, **settings):
         batch = batch_on(server, clock=clock, **{"retry": Retry()} | settings)
-        return batch.update_objects("Article", rows, parallel=1, dry_run=dry_run)
+        return batch.update_objects("Article", rows, parallel=1, dry_run=dry_run, raise_on_error=False)
 
     return update
 

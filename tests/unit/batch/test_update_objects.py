@@ -102,7 +102,9 @@ def test_a_reference_that_is_no_beacon_is_explained_and_its_row_changes_nothing(
     client.schema.property.create("Article", {"name": "parent", "dataType": ["Article"]})
 
     with pytest.warns(UserWarning, match="in parent is not a beacon"):
-        result = client.batch.update_objects("Article", [{"id": A, "title": "new", "parent": [{"title": "b"}]}])
+        result = client.batch.update_objects(
+            "Article", [{"id": A, "title": "new", "parent": [{"title": "b"}]}], raise_on_error=False
+        )
 
     assert (result.failed[0].stored, values(client)) == (False, ["a", "b"])
 
@@ -126,7 +128,7 @@ def test_an_upsert_creates_a_typed_object_whole_and_never_from_a_part(client):
     client.batch.delete_objects("Article", ANY_TITLE)
 
     with pytest.warns(UserWarning, match=f"{B}.*only what a query selected"):
-        client.batch.update_objects(Article, [whole, part], upsert=True)
+        client.batch.update_objects(Article, [whole, part], upsert=True, raise_on_error=False)
 
     assert (values(client), values(client, "wordCount")) == (["new"], [1])
 
@@ -231,7 +233,9 @@ def test_a_value_that_cannot_be_converted_fails_each_match(client, name, value):
     client.schema.property.create("Article", {"name": "cites", "dataType": ["Article"]})
 
     with pytest.warns(UserWarning, match="2 of 2 objects were not updated"):
-        result = client.batch.update_objects("Article", {"title": "new", name: value}, all_objects=True)
+        result = client.batch.update_objects(
+            "Article", {"title": "new", name: value}, all_objects=True, raise_on_error=False
+        )
 
     assert [(each.uuid, each.status) for each in result.failed] == [(A, 422), (B, 422)]
     assert values(client) == ["a", "b"]
@@ -240,7 +244,7 @@ def test_a_value_that_cannot_be_converted_fails_each_match(client, name, value):
 @pytest.mark.parametrize("changes", [{"id": A}, {"_id": "a"}, {"_additional": {"id": A}}, {"2nd": 1}])
 def test_a_key_that_can_be_no_property_fails_each_match(client, changes):
     with pytest.warns(UserWarning, match="2 of 2 objects were not updated"):
-        client.batch.update_objects("Article", changes | {"title": "new"}, all_objects=True)
+        client.batch.update_objects("Article", changes | {"title": "new"}, all_objects=True, raise_on_error=False)
 
     assert values(client) == ["a", "b"]
 
@@ -260,7 +264,7 @@ def test_a_value_that_cannot_be_converted_adds_no_property(client, changes, opti
     before = client.schema.get("Article")
 
     with pytest.warns(UserWarning, match="2 of 2 objects were not updated.*wordCount"):
-        client.batch.update_objects("Article", changes, all_objects=True, **options)
+        client.batch.update_objects("Article", changes, all_objects=True, raise_on_error=False, **options)
 
     assert client.schema.get("Article") == before
 
@@ -335,7 +339,7 @@ def test_an_object_with_its_metadata_is_a_row(client):
 
 @pytest.mark.filterwarnings("ignore::UserWarning")
 def test_a_value_that_can_not_be_sent_is_known_to_be_not_stored(client, server):
-    (failed,) = client.batch.update_objects("Article", [{"id": A, "title": "\ud800"}]).failed
+    (failed,) = client.batch.update_objects("Article", [{"id": A, "title": "\ud800"}], raise_on_error=False).failed
 
     assert (failed.stored, server.patches) == (False, [])
 
@@ -409,16 +413,15 @@ def test_an_update_leaves_the_queue_of_another_thread_alone(client):
         assert values(client) == ["new", "b"]
 
 
-def test_an_update_in_a_task_of_the_block_logs_that_it_overtakes_the_queue(caplog):
+def test_an_update_in_a_task_of_the_block_reaches_its_queue():
     async def main():
         async with weaviate.AsyncClient(":memory:") as client, client.batch as batch:
             await client.data_object.create({"title": "a"}, "Article")
             await batch.add_data_object({"title": "c"}, "Article", C)
             await asyncio.create_task(client.batch.update_objects("Article", {"title": "new"}, all_objects=True))
+            return (await client.data_object.get_by_id(C, class_name="Article"))["properties"]
 
-    asyncio.run(main())
-
-    assert "call flush() first" in caplog.text
+    assert asyncio.run(main()) == {"title": "new"}
 
 
 def test_an_update_in_a_callback_leaves_the_queue_alone(client):
@@ -438,14 +441,13 @@ def test_an_update_in_a_callback_leaves_the_queue_alone(client):
 
 
 @pytest.mark.parametrize("call", ["import", "upsert"])
-def test_a_job_that_may_create_the_targets_of_the_queue_goes_first_and_logs_that(client, caplog, call):
+def test_a_job_that_may_create_the_targets_of_the_queue_goes_first(client, call):
     rows = [{"id": A, "title": "new"}]
     with client.batch as batch:
         batch.add_data_object({"title": "c"}, "Article", C)
         if call == "import":
-            batch.import_objects(rows, "Article")
+            batch.import_objects(rows, "Article", if_exists="replace")
         else:
             batch.update_objects("Article", rows, upsert=True)
 
         assert values(client) == ["new", "b"]
-    assert "call flush() first" in caplog.text
