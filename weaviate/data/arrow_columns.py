@@ -91,7 +91,7 @@ class ArrowColumns:
             column = _lists(pa, vectors, dimensions) if name in self._multi else _vectors(pa, vectors, dimensions)
             if vector_column(name) in columns:  # a property has that name
                 if any(vector is not None for vector in vectors):
-                    raise ValueError("the property vector has the column of the vectors: pass vectors=False")
+                    raise ValueError("a property called vector would share the vectors' column: pass vectors=False")
                 continue
             if self.has_twin:
                 columns.setdefault("vector", column)  # a property may have that name
