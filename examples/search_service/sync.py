@@ -61,7 +61,6 @@ def read_rows(path: Path) -> list[dict[str, str]]:
     properties = [{"name": column, "dataType": ["text"], "indexSearchable": False} for column in COLUMNS]
     with weaviate.Client(":memory:") as memory:
         memory.schema.create_class({"class": "Row", "vectorizer": "none", "properties": properties})
-        memory.batch.configure(raise_on_error=True)
         try:
             memory.batch.import_objects(
                 path,
@@ -117,14 +116,10 @@ async def sync(client: AsyncTenantClient, path: Path) -> Changes:
     missing = [source for source in stored if source not in wanted]
 
     if new:
-        imported = await client.batch.import_objects(new, Note, uuid=uuid_of)
-        if imported.failed:
-            raise BatchError(imported.failed)
+        await client.batch.import_objects(new, Note, uuid=uuid_of)
     if changed:
         # Unlike an import, an update keeps the vector if the title and the body stay the same.
-        updated = await client.batch.update_objects(Note, changed, uuid=uuid_of)
-        if updated.failed:
-            raise BatchError(updated.failed)
+        await client.batch.update_objects(Note, changed, uuid=uuid_of)
     if missing:
         # exact=True lifts the limit of 10,000 notes whose sources share words with the missing ones.
         deleted = await client.batch.delete_objects(Note, Note.source.contains_any(missing), exact=True, all=True)

@@ -57,14 +57,14 @@ def test_the_advised_copy_for_another_tenant_has_the_vector(client, url, library
     assert (vectors(client, "anna"), vectors(client, "ben")) == ([], [[0.5, 1.5]])
 
 
-def test_a_copy_by_create_lacks_the_vector(client, library):
+def test_a_copy_by_create_has_the_vector_that_was_read(client, library):
     client.schema.add_class_tenants("Note", ["anna", "ben"])
     client.data_object.create(library.Note(text="Buy bread"), vector=[0.5, 1.5], tenant="anna")
     [note] = client.data_object.iterate(library.Note, tenant="anna", include=["vector"])
 
     client.data_object.create(copy.copy(note), tenant="ben")
 
-    assert vectors(client, "ben") == [None]
+    assert vectors(client, "ben") == [[0.5, 1.5]]
 
 
 def test_the_advised_key_keeps_the_rows_of_both_sources_and_a_repeated_import_adds_none(client, library):
@@ -74,11 +74,13 @@ def test_the_advised_key_keeps_the_rows_of_both_sources_and_a_repeated_import_ad
     assert titles(client) == ["Coral", "Kelp"]
 
 
-def test_a_plain_id_lets_the_second_source_replace_the_first(client):
-    for title in "Kelp", "Coral":
-        client.batch.import_objects([{"id": 0, "title": title}], "Article")
+def test_a_plain_id_stops_the_second_source(client):
+    client.batch.import_objects([{"id": 0, "title": "Kelp"}], "Article")
 
-    assert titles(client) == ["Coral"]
+    with pytest.raises(ValueError, match="same id"):
+        client.batch.import_objects([{"id": 0, "title": "Coral"}], "Article")
+
+    assert titles(client) == ["Kelp"]
 
 
 @pytest.mark.parametrize("name", ["Project_42", "users_notes"])

@@ -63,3 +63,20 @@ def test_a_task_chooses_columns_and_takes_nested_values(weaviate_server):
         with pytest.raises(ValueError, match=r"rename='hit\.titel' is not a column"):
             misspelled.write([rows], SimpleNamespace(task_idx=0))
         client.schema.delete_class("RayHit")
+
+
+@pytest.mark.only(NEWEST)
+def test_a_task_erases_stored_values_only_on_request(weaviate_server):
+    prices = pa.table({"sku": ["a"], "price": [2]})
+    with weaviate.Client(weaviate_server.url) as client:
+        client.batch.import_objects([{"sku": "a", "price": 1, "name": "Kelp"}], "RayOffer", uuid="sku")
+
+        with pytest.raises(ValueError, match="would erase name"):
+            WeaviateDatasink(client, "RayOffer", uuid="sku").write([prices], SimpleNamespace(task_idx=0))
+        sink = WeaviateDatasink(client, "RayOffer", uuid="sku", if_exists="replace")
+        sink.write([prices], SimpleNamespace(task_idx=0))
+
+        assert [each["properties"] for each in client.data_object.iterate("RayOffer")] == [{"sku": "a", "price": 2}]
+        with pytest.raises(ValueError, match='if_exists must be "replace" or None'):
+            WeaviateDatasink(client, "RayOffer", if_exists="skip")
+        client.schema.delete_class("RayOffer")
