@@ -10,11 +10,23 @@ from tests.support.indexes import assert_searchable
 from tests.support.local_mode import BACK_ENDS, IN_PROCESS
 from tests.support.servers import VERSIONS
 from weaviate import Shard, Tenant, WeaviateErrorRetryConf
+from weaviate import classes as wv
+from weaviate.classes import with_class_name
 from weaviate.connect.protobuf import decode
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.util import generate_uuid5, get_valid_uuid
 
 MISSING = "00000000-0000-0000-0000-00000000000a"
+
+
+class _Properties(wv.Properties):
+    number = wv.Int("number")
+
+
+class Numbered(_Properties, wv.strict.Model):
+    __collection__ = "Numbered"
+    __settings__ = '{"vectorizer": "none"}'
+    additional = wv.strict.Additional()
 
 
 @pytest.fixture
@@ -149,6 +161,30 @@ def test_a_reference_from_an_object_that_is_not_there(client, articles):
 
     counts = batch.snapshot()
     assert counts.stored + counts.failed == 1
+
+
+def test_a_rejected_reference_that_the_server_has_stored_is_not_reported_as_missing(client, articles):
+    client.schema.property.create(articles, {"name": "next", "dataType": [articles]})
+    source = client.data_object.create({"next": []}, articles)
+
+    with client.batch(callback=lambda _: None) as batch:
+        batch.add_reference(source, articles, "next", source, articles)
+
+    assert client.data_object.get_by_id(source, class_name=articles)["properties"]["next"]
+    assert [each.stored for each in batch.failed_references] in ([], [None])
+
+
+def test_objects_that_were_read_without_their_vectors_keep_them(client, articles):
+    numbered = with_class_name(Numbered, articles)
+    client.batch.import_objects([{"number": n, "vector": [1, n]} for n in range(120)], articles)
+
+    with client.batch as batch:
+        for item in list(client.data_object.iterate(numbered)):
+            item.number += 1
+            batch.add_data_object(item, uuid=item.uuid)
+
+    found = client.data_object.iterate(articles, include=["vector"])
+    assert {each["properties"]["number"]: each["vector"] for each in found} == {n + 1: [1, n] for n in range(120)}
 
 
 def test_tenants(client, make_class):

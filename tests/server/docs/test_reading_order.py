@@ -31,6 +31,7 @@ MODEL_OF_THE_CHEAT_SHEET = """\
 from weaviate.local import HashingVectorizer
 embed = HashingVectorizer()
 [vector], vectors = embed(["Tides"]), embed(["Eels"])
+articles = [Article(slug="lampreys", title="Eels", word_count=2100)]  # the reader's own, and not the tutorial's
 """
 
 
