@@ -413,16 +413,15 @@ def test_an_update_leaves_the_queue_of_another_thread_alone(client):
         assert values(client) == ["new", "b"]
 
 
-def test_an_update_in_a_task_of_the_block_logs_that_it_overtakes_the_queue(caplog):
+def test_an_update_in_a_task_of_the_block_reaches_its_queue():
     async def main():
         async with weaviate.AsyncClient(":memory:") as client, client.batch as batch:
             await client.data_object.create({"title": "a"}, "Article")
             await batch.add_data_object({"title": "c"}, "Article", C)
             await asyncio.create_task(client.batch.update_objects("Article", {"title": "new"}, all_objects=True))
+            return (await client.data_object.get_by_id(C, class_name="Article"))["properties"]
 
-    asyncio.run(main())
-
-    assert "call flush() first" in caplog.text
+    assert asyncio.run(main()) == {"title": "new"}
 
 
 def test_an_update_in_a_callback_leaves_the_queue_alone(client):
@@ -442,14 +441,13 @@ def test_an_update_in_a_callback_leaves_the_queue_alone(client):
 
 
 @pytest.mark.parametrize("call", ["import", "upsert"])
-def test_a_job_that_may_create_the_targets_of_the_queue_goes_first_and_logs_that(client, caplog, call):
+def test_a_job_that_may_create_the_targets_of_the_queue_goes_first(client, call):
     rows = [{"id": A, "title": "new"}]
     with client.batch as batch:
         batch.add_data_object({"title": "c"}, "Article", C)
         if call == "import":
-            batch.import_objects(rows, "Article")
+            batch.import_objects(rows, "Article", if_exists="replace")
         else:
             batch.update_objects("Article", rows, upsert=True)
 
         assert values(client) == ["new", "b"]
-    assert "call flush() first" in caplog.text
