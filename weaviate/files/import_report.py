@@ -207,7 +207,7 @@ class ImportCounts:
         if self.without_key:
             remarks.append(
                 f"rows whose key is empty: {self.without_key:,}. The first is row {self.rows_without_key[0] + 1:,}. "
-                "Each import stores a row again if its key is None or an empty cell. To prevent that, give each row a key"
+                "Each import stores a row again if its key is None or an empty cell. To prevent that, give it a key"
             )
         if self.renumbered:
             remarks.append(f"rows that repeat the id of an earlier row, and got their own uuid: {self.renumbered:,}")

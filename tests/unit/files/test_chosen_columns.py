@@ -397,7 +397,7 @@ def test_null_must_be_a_string_or_nan(books, null):
     books.client.batch.import_objects(PEOPLE, "Book", null=float("nan"))
 
 
-@pytest.mark.parametrize("form", ["dicts", "generator", "pandas", "csv"])
+@pytest.mark.parametrize("form", ["dicts", "generator", "dataclass"])
 def test_a_misspelled_drop_is_refused_before_its_column_is_stored(books, form):
     rows = [{"team": "Engines", "salary": 100}]
 

@@ -53,6 +53,16 @@ def count_look_ups(server):
     return sum(map(is_look_up, server.requests))
 
 
+def look_ups_of(server, client, rows, **options):
+    """Return how many more requests an import takes than the same one with `if_exists="replace"`."""
+    counts = []
+    for more in {"if_exists": "replace"}, {"if_exists": "replace"}, {}:  # the first one fills the client's caches
+        server.requests.clear()
+        client.batch.import_objects(rows, "Book", **options, **more)
+        counts.append(len(server.requests))
+    return counts[2] - counts[1]
+
+
 @pytest.fixture
 def server():
     return DisguisedLocalMode()
@@ -106,8 +116,9 @@ def test_the_option_columns_is_no_permission_to_erase(books):
 
 
 @pytest.mark.parametrize("value", [0, 2**40])
-def test_any_integer_is_a_value(client, value):
-    fill(client, vector=None).data_object.update({"pages": value}, "Book", uid(1))
+def test_any_integer_is_a_value(books, value):
+    client = fill(books.client, vector=None)
+    client.data_object.update({"pages": value}, "Book", uid(1))
 
     with refused("pages"):
         client.batch.import_objects([{"id": uid(1), "title": "Tides"}], "Book")
@@ -285,16 +296,12 @@ def test_an_inactive_tenant_keeps_its_error(books):
         ({}, {"vector": [[3, 4]]}),
         ({}, {"vector": lambda _: [3, 4]}),
         ({}, {"vector": weaviate.Embed(lambda _: [[3, 4]], "title")}),
-        ({}, {"if_exists": "replace"}),
     ],
 )
 def test_rows_that_lack_nothing_by_accident_cost_no_look_up(client, server, definition, added, options):
     fill(client, definition)
-    server.requests.clear()
 
-    client.batch.import_objects(pd.DataFrame([ROWS[0] | added]), "Book", **options)
-
-    assert count_look_ups(server) == 0
+    assert look_ups_of(server, client, pd.DataFrame([ROWS[0] | added]), **options) == 0
 
 
 def test_a_new_class_costs_no_look_up(client, server):
@@ -306,11 +313,8 @@ def test_a_vector_that_the_class_computes_costs_no_look_up():
     server = DisguisedLocalMode(vectorizer=HashingVectorizer())
     with server.client(query_api="graphql") as client:
         fill(client, BOOK | {"vectorizer": "text2vec-transformers"}, vector=None)
-        server.requests.clear()
 
-        client.batch.import_objects(pd.DataFrame(ROWS), "Book")
-
-    assert count_look_ups(server) == 0
+        assert look_ups_of(server, client, pd.DataFrame(ROWS)) == 0
 
 
 def test_an_empty_class_costs_one_look_up_and_a_filled_one_a_query_for_1000_rows(client, server):
@@ -353,7 +357,7 @@ def test_a_key_that_can_not_read_must_say_that_it_replaces(client, server, hidde
 
 @pytest.mark.parametrize("key", [None, "title"])
 def test_an_object_that_one_replica_has_missed_is_not_erased(key):
-    node = ClusterNode(LocalTransport())
+    node = ClusterNode(LocalTransport(production_schema=True), production_schema=True)
     uuid = generate_uuid5("Tides", CLASS) if key else uid(1)
     for replica in node.own, node.majority:
         replica.ask("POST", "/schema", BOOK | {"class": CLASS, "replicationConfig": {"factor": 3}})

@@ -186,6 +186,7 @@ def stored(books, article):
 
 
 def test_a_vector_belongs_to_the_write(books):
+    books.client.schema.create_class({"class": "Article", "vectorizer": "none"})
     with pytest.raises(TypeError, match=re.escape("import_objects(objects, ..., vector=embeddings)")):
         Article(title="Tides", vector=VECTOR)
     article = Article(title="Tides")

@@ -72,6 +72,7 @@ def test_failed_skipped_and_empty_rows_shift_no_vector(books):
 
 
 def test_typed_objects_get_their_vectors_in_imports_and_updates(books):
+    books.client.schema.create_class({"class": "Article", "vectorizer": "none"})
     articles = [Article(title=title) for title in "abc"]
 
     def stored():

@@ -142,11 +142,13 @@ def test_containers_are_judged_whole(books, container):
     assert books.column("code") == ["007", "1"]
 
 
-def test_an_integer_beyond_64_bits_is_not_rounded_in_silence(books, monkeypatch):
-    monkeypatch.setattr("weaviate.connect.encoding._ROUNDED", set())  # a process warns once for each property
+def test_an_integer_beyond_64_bits_is_not_rounded_in_silence(books):
+    books.create(simCard="int")
 
-    with pytest.warns(UserWarning, match=f"simCard has the integer {2**70 + 1}"):
-        load_one_by_one(books, iter([{"simCard": 1}, {"simCard": 2**70 + 1}]))
+    result = books.load(iter([{"simCard": 1}, {"simCard": 2**70 + 1}]))
+
+    assert [f"simCard is {2**70 + 1}" in item.reason for item in result.failed] == [True]
+    assert books.column("simCard") == [1]
 
 
 def test_a_late_key_of_a_table_in_another_spelling_is_the_same_uuid(books):

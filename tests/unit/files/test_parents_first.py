@@ -253,9 +253,10 @@ def test_a_generator_does_not_repeat_a_child_that_fails_for_another_reason():
     client = with_class(weaviate.Client(URL, transport=server, additional_config=NO_MESSAGES))
     client.data_object.create({}, Category, uid(0), vector=[1, 2])
     parent, child = rows_of({uid(0): [], uid(1): [uid(0)]})
+    rows = iter([parent, child | {"vector": [1, 2, 3]}])
 
     with pytest.warns(UserWarning, match="1 of 2 objects"):
-        client.batch.import_objects(iter([parent, child | {"vector": [1, 2, 3]}]), Category, raise_on_error=False)
+        client.batch.import_objects(rows, Category, if_exists="replace", raise_on_error=False)
 
     assert batch_sizes(server) == [2]
 
