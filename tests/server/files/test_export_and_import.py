@@ -184,14 +184,14 @@ def test_the_schema_of_an_earlier_export_is_reported(make_class, command, tmp_pa
     assert capsys.readouterr().err.count("a.csv.schema.json has another definition") == 1
 
 
-@pytest.mark.parametrize("flags", [[], ["--vectors"]])
-def test_the_import_of_an_export_says_if_it_erases_the_vectors(client, make_class, command, tmp_path, capsys, flags):
+@pytest.mark.parametrize(("flags", "status"), [([], 0), (["--no-vectors"], 1)])
+def test_the_import_of_an_export_keeps_the_vectors(client, make_class, command, tmp_path, capsys, flags, status):
     name = make_class({"name": "title", "dataType": ["text"]}, vectorizer="none")
     client.data_object.create({"title": "Tides"}, name, IDS[1], vector=[1, 2])
     command("export", "--class", name, "--out", tmp_path / "a.csv", *flags)
 
-    command("import", tmp_path / "a.csv", "--class", name)
+    assert command("import", tmp_path / "a.csv", "--class", name) == status
 
     vector = client.data_object.get_by_id(IDS[1], class_name=name, with_vector=True).get("vector")
-    assert vector == ([1, 2] if flags else None)
-    assert ("lose the vector" in capsys.readouterr().err) == (vector is None)
+    assert vector == [1, 2]
+    assert ("would erase the vector" in capsys.readouterr().err) == bool(status)

@@ -53,6 +53,6 @@ def test_an_existing_class_gets_no_misspelled_tenant(client, make_class, row):
     client.schema.add_class_tenants(name, [Tenant("ada")])
 
     with pytest.warns(WeaviateWarning, match="1 of 1 objects were not stored"):
-        client.batch.import_objects([row], name, tenant="adda")
+        client.batch.import_objects([row], name, tenant="adda", raise_on_error=False)
 
     assert [tenant.name for tenant in client.schema.get_class_tenants(name)] == ["ada"]

@@ -79,6 +79,7 @@ def test_an_import_by_an_alias_is_refused_too(client, name):
 
 
 @pytest.mark.only("1.39")
+@pytest.mark.not_for("memory", reason="the server needs settings")
 def test_an_expired_object_has_nothing_to_lose(url_with):
     with weaviate.Client(url_with(NO_CLEAN_UP)) as client:
         memory = create(client)
@@ -90,6 +91,7 @@ def test_an_expired_object_has_nothing_to_lose(url_with):
 
 
 @pytest.mark.only("1.39")
+@pytest.mark.not_for("memory", "1.39_asyncio", reason="the test counts at the blocking HTTP transport")
 def test_the_requests_of_imports(client, make_class, monkeypatch):
     name = make_class(*typed(sku="text", note="text"), vectorizer="none", vectorIndexType="flat")
     client.schema.property.create(name, prop("similar", name))
@@ -107,5 +109,5 @@ def test_the_requests_of_imports(client, make_class, monkeypatch):
     assert reads_of(rows) == 2  # the class, and a sample that shows it to be empty
     assert reads_of(rows[:100], if_exists="replace") == 3  # also the aliases
     assert reads_of(whole[:100]) == 3
-    assert reads_of(rows[:100]) == 4
-    assert reads_of(rows) == 5
+    assert reads_of(rows[:100]) == 6
+    assert reads_of(rows) == 7  # for each 1,000 rows, a query and the class for its reference

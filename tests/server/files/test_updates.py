@@ -115,7 +115,7 @@ def test_each_row_that_fails_is_named(client, name):
     rows = [{"id": A, "number": "many"}, {"id": B, "number": None}, {"id": C, "number": 3}, {"number": 4}]
 
     with pytest.warns(UserWarning, match=f"3 of 4 objects were not updated.*{A}"):
-        result = client.batch.update_objects(name, rows)
+        result = client.batch.update_objects(name, rows, raise_on_error=False)
 
     assert [(each.index, each.uuid, each.stored) for each in result.failed] == [
         (0, A, False),

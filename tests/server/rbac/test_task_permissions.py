@@ -273,7 +273,7 @@ def failure(url, key, title, permissions, tenant):
                 TASKS[title](
                     Task(admin, client.with_options(tenant=tenant) if tenant else client, name, tenant, url, key)
                 )
-        except (weaviate.WeaviateBaseError, AssertionError, UserWarning) as error:
+        except (weaviate.WeaviateBaseError, AssertionError, UserWarning, ValueError) as error:
             return error
         finally:
             admin.roles.delete(name)

@@ -77,6 +77,9 @@ class StoredValues:
         level = self._look_up.level_for(destination)
         if not level and (objects := (yield from self._search(uuids))) is not None:
             return Found({item["id"]: item for item in objects}, set())
+        has_references = any(map(is_reference, self._properties.values()))
+        if has_references and destination.tenant is not None and self._connection.apis.is_local_mode:
+            return (yield from self._list(uuids))  # it warns of the targets without tenants, at which a server fails
         query = _ExactQuery(destination.class_name, self._properties)
         query.with_additional(["id", *(f"vectors{{{name}}}" if name else "vector" for name in self._vectors)])
         if level:
