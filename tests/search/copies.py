@@ -200,7 +200,7 @@ class CopyCase:
         file = folder / "copy.db"
         _command("copy", "--from", self.url, "--to", file, "--class", self.name, "--class", self.other)
         self._delete(client)
-        _command("copy", "--from", file, "--to", self.url)
+        _command("copy", "--from", file, "--to", self.url, "--accept", "blank-text", "--accept", "far-date")
 
     def export_and_import(self, client: weaviate.Client, folder: Path) -> None:
         """Export each class to a file, delete them, and import the files by the command or by a call."""

@@ -34,6 +34,9 @@ SLOW = "Slow query"
 BLANK = "blank text in"
 """A part of the warning about blank texts. Their harm comes with a later compaction, so it excuses nothing either."""
 
+HARMS = ["blank-text", "far-date", "rounded-integer"]
+"""The drawn values include those that a write refuses, because other programs store them."""
+
 
 def settings_of(server: Abilities) -> dict[str, str]:
     """Return the environment of a server."""
@@ -108,7 +111,7 @@ class Stage:
             self._execute(step.code(), self.client)
 
     def _execute(self, code: str, client: weaviate.Client) -> Any:
-        self.variables |= {"client": client, "result": None}
+        self.variables |= {"client": client.with_options(accept=HARMS), "result": None}
         hiding = program_parts.without_definitions if self.hides_definitions else nullcontext
         with program_parts.lowered(self.thresholds), hiding(), redirect_stdout(None):  # batches print their failures
             exec(code, self.variables)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import datetime
 import re
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 import orjson
 
@@ -30,13 +30,10 @@ FAR_DATE = 1 << 8
 WHOLE_FLOAT = 1 << 9
 PLACE = 1 << 10  # coordinates with a third field
 ROWS = 1 << 11  # a vector that is a list of lists
-SPELLINGS = 1 << 12  # two keys that differ only in case
+SPELLINGS = 1 << 12  # two keys such as "title" and "Title"
 
 EXACT = 2**53
 """Up to this size, a 64-bit float holds every integer."""
-
-_SHORT_LIST = 16
-"""Up to this length, a loop over a list takes less time than a scan of its JSON."""
 
 _IN_JSON = (
     (BLANK, re.compile(rb'[\[,]"(?:[^\x21-\x7e]|\\[a-z])*"[\],]')),
@@ -50,13 +47,11 @@ def marks_of(values: Mapping[str, Any], vector: Any) -> int:
     """Return the marks of the properties and the argument `vector` of one write."""
     try:
         marks = marks_of_values(values.values())
-    except RecursionError:  # sending the write reports a value that contains itself
-        return 0
-    try:
-        if len(set(map(str.lower, values))) < len(values):
+        may_have_capital = len(values) > 1 and min(values) < "a"  # this test saves the next one for most writes
+        if may_have_capital and len(set(map(str.lower, values))) < len(values):
             marks |= SPELLINGS
-    except TypeError:  # it also reports a key that is no string
-        pass
+    except (RecursionError, TypeError):  # sending the write reports a value that contains itself, or a wrong key
+        return 0
     if vector is not None and _may_have_rows(vector):
         marks |= ROWS
     return marks
@@ -85,22 +80,37 @@ def marks_of_values(values: Iterable[Any]) -> int:
     return marks
 
 
+def _marks_of_list(values: list[Any]) -> int:
+    if not values:
+        return EMPTY
+    first = values[0]
+    is_for_numbers = type(first) is float and not first.is_integer()  # no rule applies to a `number[]` property
+    return 0 if is_for_numbers else marks_of_values(values)
+
+
 def _marks_of_other(value: Any) -> int:
     if value is None:
         return NONE
-    if type(value) is list and len(value) <= _SHORT_LIST:
-        return marks_of_values(value) if value else EMPTY
+    if type(value) is list:
+        return _marks_of_list(cast("list[Any]", value))
+    if type(value) is dict:
+        fields = cast("dict[str, Any]", value)
+        return marks_of_values(fields.values()) | _marks_of_place(fields)
     if isinstance(value, datetime.date):
         return 0 if 1678 <= value.year < 2262 else FAR_DATE
     if isinstance(value, str):  # of a subclass, such as numpy's or an enum
         return marks_of_values([str.__str__(value)])
-    is_place = is_mapping(value) and len(value) > 2 and "latitude" in value
-    marks = PLACE if is_place else 0
-    return marks | (marks_of_values(value.values()) if type(value) is dict else _marks_in_json(value))
+    if getattr(getattr(value, "dtype", None), "kind", None) in {"f", "i", "u"} and hasattr(value, "tolist"):
+        return marks_of_values([value.tolist()])
+    return _marks_in_json(value) | (_marks_of_place(value) if is_mapping(value) else 0)
+
+
+def _marks_of_place(fields: Mapping[str, Any]) -> int:
+    return PLACE if len(fields) > 2 and "latitude" in fields else 0
 
 
 def _marks_in_json(value: Any) -> int:
-    """Return the marks of a long list, or of a value such as numpy's."""
+    """Return the marks of a value of any other type, such as a tuple."""
     try:
         encoded = encode_json([value], "")
     except (TypeError, ValueError):  # sending it raises the error

@@ -92,6 +92,8 @@ def is_blob_hash(value: object) -> bool:
 
 def _keep_hashes(target: Target, write: Write) -> Flow[None]:
     """The server stores only the SHA-256 of a `blobHash`. That hash is valid base64, so it would be hashed again."""
+    if target.kind == "filter patch" and write.uuid is None:  # each match shows whether it has that hash
+        return
     for name, value in write.values.items():
         if not is_blob_hash(value) or (yield from target.property_of(name)).get("dataType") != ["blobHash"]:
             continue

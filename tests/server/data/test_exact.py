@@ -29,7 +29,7 @@ def below(number):
 
 
 def fill(client, name, rows):
-    client.batch.import_objects(
+    client.with_options(accept=["blank-text"]).batch.import_objects(
         [{"id": UUID(int=number), "number": number, **row} for number, row in enumerate(rows)], name
     )
     return name

@@ -28,7 +28,7 @@ def make_passes(client, make_class):
         for n, row in enumerate(rows):
             row["owners"] = [{"beacon": f"weaviate://localhost/{name}/{uid(each)}"} for each in row.get("owners", ())]
             row |= {"id": uid(n), "n": n}
-        client.batch.import_objects(
+        client.with_options(accept=["far-date"]).batch.import_objects(
             [{key: value for key, value in row.items() if value or key == "n"} for row in rows], name
         )
         return typed(client.schema.get(name))
@@ -137,7 +137,8 @@ def test_a_range_beside_very_many_far_dates_is_refused(client, make_passes, back
 
 def test_a_text_that_looks_like_a_far_date_is_compared_as_a_text(client, make_class):
     name = make_class(prop("until", "text", tokenization="field"))
-    client.batch.import_objects(until("3000-01-01T00:00:00Z", "9999-12-31T00:00:00Z"), name)
+    rows = until("3000-01-01T00:00:00Z", "9999-12-31T00:00:00Z")
+    client.with_options(accept=["far-date"]).batch.import_objects(rows, name)
     where = {"path": ["until"], "operator": "LessThan", "valueText": "9000-01-01T00:00:00Z"}
 
     assert client.batch.delete_objects(name, where)["results"]["successful"] == 1

@@ -634,8 +634,10 @@ def test_a_blank_text_in_a_field_property(client, make_class, check, back_end):
     has_new_index = client.schema.get(name)["invertedIndexConfig"].get("usingBlockMaxWAND")
     fault = faults.BLANK_TEXT if has_new_index else faults.BLANK_TEXT_IN_OLD_INDEX
     release = release_numbers(client.get_meta()["version"])
-    with pytest.warns(UserWarning, match="blank text") if fault.is_in(release) else nullcontext():
-        client.batch.import_objects([{"sku": " "}], name, tenant="anna")
+    if fault.is_in(release) and not back_end.is_local:
+        with pytest.raises(ValueError, match="blank text"):
+            client.data_object.create({"sku": " "}, name, tenant="anna")
+    client.with_options(accept=["blank-text"]).data_object.create({"sku": " "}, name, tenant="anna")
     for first in 0, 300:  # two files, which the server then compacts. It writes no file for a few objects
         rows = [{"n": n, "sku": f"A-{n}"} for n in range(first, first + 300)]
         client.batch.import_objects(rows, name, tenant="anna")
@@ -808,13 +810,12 @@ def test_like_with_only_a_searchable_index_matches_old_words_in_files(server, ve
         assert found == ([{"title": "land"}] if has_fault else [])
 
 
-@pytest.mark.filterwarnings("ignore:.* blank text")
 def test_an_empty_token_makes_a_compaction_drop_the_other_words(server):
     codes = prop("code", "text", tokenization="field")
     with weaviate.Client(server(NEWEST, {"PERSISTENCE_MAX_REUSE_WAL_SIZE": "0"}).url) as root:
         root.schema.create_class({"class": "Codes", "properties": [codes], "multiTenancyConfig": {"enabled": True}})
         root.schema.add_class_tenants("Codes", [weaviate.Tenant("shop")])
-        client = root.with_options(tenant="shop")
+        client = root.with_options(tenant="shop", accept=["blank-text"])
         search = client.query.get("Codes", ["code"]).with_bm25("sea")
         for texts in ["", "sea"], ["land"]:
             for text in texts:

@@ -10,7 +10,6 @@ from tests.support.definitions import typed
 from tests.support.stand_ins import DisguisedLocalMode
 from tests.support.tools import generated_module
 from weaviate.classes import with_class_name
-from weaviate.warnings import WeaviateWarning
 
 pytestmark = pytest.mark.stress
 
@@ -53,7 +52,6 @@ def test_a_client_lets_go_of_the_classes_that_it_has_written_and_queried(chunk):
         gc.collect()
 
         assert len(chunk.__subclasses__()) < 1300
-        assert 0 < len(client._connection.apis.field_properties) < 1300
         client.schema.ensure(with_class_name(chunk, "Latest"))
-        with pytest.warns(WeaviateWarning, match="blank text in Latest.key"):
+        with pytest.raises(ValueError, match="Latest.key has a blank text"):
             client.data_object.create({"key": ""}, "Latest")

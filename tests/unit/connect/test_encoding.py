@@ -30,7 +30,6 @@ from weaviate.connect.encoding import (
     check_call_path,
     check_headers,
     encode_json,
-    encode_properties,
     encode_query,
     render_path,
 )
@@ -627,28 +626,3 @@ def test_a_password_is_never_seen_again(before, after, scheme, rest):
         assert server.authorization not in shown
 
     assert SECRET not in shown
-
-
-@pytest.mark.parametrize(
-    ("properties", "message"),
-    [
-        ({"tweet": 2**53 + 1}, "property tweet has the integer 9007199254740993, .* return as 9007199254740992"),
-        ({"thread": {"ids": [1, 2**62 + 1]}}, "property thread.ids has the integer 4611686018427387905"),
-    ],
-)
-def test_an_integer_that_servers_round_causes_one_warning_for_each_property(properties, message):
-    with pytest.warns(UserWarning, match=message):
-        encoded = encode_properties(properties, "properties")
-
-    assert json.loads(encoded) == properties
-    assert encode_properties(properties, "properties") == encoded  # warnings are errors here
-
-
-@pytest.mark.parametrize("number", [2**53, -(2**53), 2**60, 10**18, 1e300])
-def test_numbers_that_servers_keep_cause_no_warning(number):
-    assert json.loads(encode_properties({"kept": number}, "properties")) == {"kept": number}
-
-
-def test_properties_are_checked_like_all_json():
-    with pytest.raises(ValueError, match="properties.share: nan"):
-        encode_properties({"share": float("nan")}, "properties")

@@ -12,6 +12,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from tests.support.definitions import declare, typed
 from tests.support.stand_ins import HIDDEN_CLASS, UUID, client_of
 from weaviate import Config, ConsistencyLevel, Retry
 from weaviate.exceptions import (
@@ -359,3 +360,23 @@ def test_reading_a_misspelled_class_names_the_closest_one(client, read):
         read(client.data_object)
 
     assert caught.value.status_code == 404
+
+
+@pytest.fixture
+def counted(client):
+    properties = [*typed(count="int", size="number"), declare("thread", "object", *typed(ids="int[]"))]
+    client.schema.create_class({"class": "Tweet", "properties": properties})
+    return client
+
+
+@pytest.mark.parametrize("ids", [[1, 2**62 + 1], [1] * 20 + [-(2**62) - 1], numpy.array([2**62 + 1])], ids=len)
+def test_a_rounded_integer_is_found_in_nested_lists(counted, ids):
+    with pytest.raises(ValueError, match=r"Tweet\.thread\.ids is -?4611686018427387905"):
+        counted.data_object.create({"thread": {"ids": ids}}, "Tweet")
+
+
+@pytest.mark.parametrize("number", [2**53, -(2**53), 2**60, 10**18])
+def test_an_integer_that_servers_keep_is_stored(counted, number):
+    counted.data_object.create({"count": number, "size": 2**53 + 1}, "Tweet", UUID)
+
+    assert float(counted.data_object.get_by_id(UUID, class_name="Tweet")["properties"]["count"]) == number

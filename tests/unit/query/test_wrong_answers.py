@@ -14,9 +14,6 @@ def before(date):
 
 
 USES = {
-    "create": lambda client, date: client.data_object.create({"at": date}, "Event"),
-    "update": lambda client, date: client.data_object.update({"times": [date]}, "Event", UUID),
-    "import": lambda client, date: client.batch.import_objects([{"at": date}], "Event"),
     "filter by text": lambda client, date: client.query.get("Event", ["at"]).with_where(
         {"path": ["at"], "operator": "LessThan", "valueText": date}
     ),
