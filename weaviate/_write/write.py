@@ -120,7 +120,7 @@ class Target:
     source: Target | None = None
     """The class that a copy comes from, with the names that its properties have in the copy."""
     gets_vectors_later: bool = False
-    """True in an import that names its vectors, because `Embed` runs after the rules."""
+    """True in an import that names or drops vectors. The rules then add none: `Embed` runs after them."""
     embedded: Mapping[str, str] | None = None
     """The property that an `Embed` of the call reads, by the name of its vector."""
 

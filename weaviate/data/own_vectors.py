@@ -102,7 +102,7 @@ def _restore(
         return False
     # The server would compute each vector that this patch lacks.
     computed = {name: vector for name, vector in new.items() if name in rules.computed}
-    without_values = omit(body, "vector", "vectors") | {"properties": {}}
+    without_values: JsonObject = omit(body, "vector", "vectors") | {"properties": {}}
     yield from update_object(apis, without_values | vector_fields(computed | replaced), {}, target.level)
     return True
 

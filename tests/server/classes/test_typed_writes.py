@@ -1,6 +1,7 @@
 """Typed objects in writes to several tenants, with keys, and with the vectors that they were read with."""
 
 import uuid
+from warnings import catch_warnings
 
 import pydantic
 import pytest
@@ -222,7 +223,7 @@ def test_a_model_s_uuid_that_columns_leaves_out_replaces_its_source_only_if_aske
         client.batch.import_objects([hit], model, columns=["price"], tenant="north", **options)
         return sorted(prices(client, model)[0])
 
-    with pytest.raises(ValueError, match="would be stored again under a new uuid"):
+    with pytest.raises(ValueError, match="would be stored again under a new uuid"), catch_warnings(action="ignore"):
         import_price(2)
     assert import_price(3, rename={"uuid": None}) == [1, 3]
     assert import_price(4, if_exists="skip") == [1, 3]

@@ -5,7 +5,7 @@ import json
 import pytest
 
 import weaviate
-from tests.support.definitions import ONE, TWO, prop, stored
+from tests.support.definitions import ONE, TWO, prop, stored, typed
 from weaviate.cli.command_line import main
 
 pytestmark = pytest.mark.starts_server("1.39")
@@ -65,9 +65,10 @@ def test_a_schema_change_stops_before_it_indexes_a_blank_text(url, tmp_path, cap
     path = tmp_path / "schema.json"
     path.write_text(json.dumps({"class": "RefusedOffer", "properties": [item]}))
     with weaviate.Client(url) as client:
-        client.schema.create_class({"class": "RefusedOffer", "properties": [prop("value", "text[]")]})
+        client.schema.create_class({"class": "RefusedOffer", "properties": typed(value="text[]", old="int")})
         client.data_object.create({"value": value}, "RefusedOffer", ONE)
     command = ["schema", "apply", str(path), "--url", url, "--yes", "--no-alias", "--accept", "writers"]
+    command += ["--drop", "RefusedOffer.old"]  # which needs a copy, unlike a new tokenization
 
     assert main(command) == 1
     assert "If you mean it, use --accept blank-text" in capsys.readouterr().err

@@ -52,10 +52,19 @@ class Expected:
             self.unpaid |= texts
         elif any(text.endswith(REJECTED) for text in texts) or (case.call == "update" and not exists):
             self.failed.append(index)
+        elif case.is_update and self._leaves_stale_vector(row):
+            self.failed.append(index)
         elif case.is_update:
             self._update(row)
         else:
             self.objects[row["key"]] = row
+
+    def _leaves_stale_vector(self, row):
+        """Return True if a row empties a text that has a vector, and the update can tell which property that is."""
+        stored = self.objects.get(row["key"], {})
+        names = [TEXT_OF[name] for name in self.case.vectors if not self.case.hides_property(TEXT_OF[name])]
+        emptied = [name for name in names if not (has_text(row[name]) or self._is_empty_cell(row[name]))]
+        return any(has_text(stored.get(name)) for name in emptied)
 
     def _update(self, row):
         key = row["key"]

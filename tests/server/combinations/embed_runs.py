@@ -109,7 +109,7 @@ class Job:
             for name, size in case.batch_sizes.items()
         }
         batch = self.bench.clients[case.client].batch
-        batch.configure(batch_size=case.request_size)
+        batch.configure(batch_size=case.request_size, raise_on_error=False)
         if case.is_update:
             return batch.update_objects(class_, source, vector=as_argument(embeds), **case.keywords())
         return batch.import_objects(source, class_, vector=as_argument(embeds), **case.keywords())

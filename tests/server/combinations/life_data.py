@@ -92,7 +92,7 @@ def send(call, client, note, *, uuid=None, vector=None, tenant=None, collect=lis
     job = {"uuid": uuid and (lambda _: uuid), "vector": vector and [vector], "tenant": tenant}
     match call:
         case "import":
-            return client.batch.import_objects(collect([note]), type(note), **job).failed
+            return client.batch.import_objects(collect([note]), type(note), if_exists="replace", **job).failed
         case "update rows" | "upsert rows":
             return client.batch.update_objects(type(note), collect([note]), upsert=call == "upsert rows", **job).failed
         case "batch":
