@@ -1,7 +1,6 @@
 """Typed objects in writes to several tenants, with keys, and with the vectors that they were read with."""
 
 import uuid
-from warnings import catch_warnings
 
 import pydantic
 import pytest
@@ -223,7 +222,7 @@ def test_a_model_s_uuid_that_columns_leaves_out_replaces_its_source_only_if_aske
         client.batch.import_objects([hit], model, columns=["price"], tenant="north", **options)
         return sorted(prices(client, model)[0])
 
-    with pytest.raises(ValueError, match="would be stored again under a new uuid"), catch_warnings(action="ignore"):
+    with pytest.raises(ValueError, match=r"""add all rows again.* uuid="uuid".* rename=\{'uuid': None\}"""):
         import_price(2)
     assert import_price(3, rename={"uuid": None}) == [1, 3]
     assert import_price(4, if_exists="skip") == [1, 3]

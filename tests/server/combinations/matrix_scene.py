@@ -150,7 +150,7 @@ class Scene(Data):
             self.changes = {uuid: change for uuid, change in self.changes.items() if uuid in updated}
             raise Refused
         assert not self.cell.is_from_twin, "the call took an object of another class"
-        self._check_warnings(said.warned)
+        check("warnings", list(said.warned), [])
         if self.cell.level != "none":
             check("without the level", [each.target for each in self.bench.wire.requests if _lacks_level(each)], [])
         return result
@@ -166,11 +166,6 @@ class Scene(Data):
         return keywords
 
     # Assert
-
-    def _check_warnings(self, warned):
-        expected = rules.expected_warning(self.cell)
-        found = {expected if expected and expected in text else text for text in warned}
-        check("warnings", found, {expected} - {None})
 
     def stored(self, name):
         found = {}
