@@ -150,9 +150,9 @@ _OF_FILES = {
     *("rows_key", "schema", "separator", "sheet", "skip_lines"),
 }
 NOT_COVERED = {
-    # These say how to parse a text or to create a class. tests/unit/files has their tests.
-    "batch.import_objects": _OF_FILES,
-    "batch.update_objects": _OF_FILES,
+    # These say how to parse a text or to create a class, or how to report failures. tests/unit/files has their tests.
+    "batch.import_objects": _OF_FILES | {"raise_on_error"},
+    "batch.update_objects": _OF_FILES | {"raise_on_error"},
     # This needs a cluster.
     "data_object.get": {"node_name"},
     "data_object.get_by_id": {"node_name"},
