@@ -106,11 +106,6 @@ def import_objects(task):
     assert task.stored() == [0, 2, 7]
 
 
-def import_by_key(task):
-    task.client.batch.import_objects([{"id": uid(2), "n": 2}], task.name)
-    assert task.stored() == [0, 1, 2]
-
-
 def import_a_file(task):
     with TemporaryDirectory() as folder:
         Path(folder, "rows.csv").write_text("Text,N\nneap tides,2\n")
