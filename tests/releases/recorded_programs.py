@@ -131,7 +131,7 @@ def _lost(names: Path, today: list[str]) -> Iterator[str]:
 
 def _run_imports(record: Path, _release: Path) -> Iterator[str]:
     with weaviate.Client(":memory:") as client:
-        client.batch.configure(callback=None)
+        client.batch.configure(callback=None, raise_on_error=False)
         for name, recorded in map(json.loads, record.read_text("utf-8").splitlines()):
             client.schema.delete_all()
             try:

@@ -178,10 +178,10 @@ def test_a_hash_is_not_hashed_again_and_settings_for_replicas_stay(client, make_
 
 
 def test_the_schema_of_an_earlier_export_is_reported(make_class, command, tmp_path, capsys):
-    command("export", "--class", make_class(), "--out", tmp_path / "a.csv", "--schema")
-    command("export", "--class", make_class(), "--out", tmp_path / "a.csv")
+    command("export", "--class", make_class(), "--out", tmp_path / "a.jsonl", "--schema")
+    command("export", "--class", make_class(), "--out", tmp_path / "a.jsonl")
 
-    assert capsys.readouterr().err.count("a.csv.schema.json has another definition") == 1
+    assert capsys.readouterr().err.count("a.jsonl.schema.json has another definition") == 1
 
 
 @pytest.mark.parametrize("flags", [[], ["--vectors"]])

@@ -51,6 +51,15 @@ def test_detected_types_are_created(strict, tmp_path):
     assert strict.batch.import_objects(tmp_path / "books.csv", "Book", detect_types=True).stored == 1
 
 
+def test_types_that_the_user_has_not_asked_for_create_no_class(strict, tmp_path):
+    (tmp_path / "books.csv").write_text("title,pages\nTides,12\n")
+
+    with pytest.raises(weaviate.exceptions.BatchError):
+        strict.batch.import_objects(tmp_path / "books.csv", "Book")
+
+    assert not strict.schema.exists("Book")
+
+
 def test_the_check_leaves_no_trace_where_auto_schema_is_on(client, make_class):
     name = make_class()
 

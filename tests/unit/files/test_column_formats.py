@@ -264,3 +264,21 @@ def test_a_class_that_the_key_may_not_read_gets_texts_under_their_old_names(book
         is_hidden = False
 
         assert [item["properties"] for item in client.data_object.iterate("Book")] == [{"nAME": "Tea", "qty": "12"}]
+
+
+def test_only_the_import_that_creates_a_class_sends_more_requests_for_its_types(books):
+    requests = []
+
+    def count(request, send):
+        requests.append(request)
+        return send(request)
+
+    def cost(class_name, **options):
+        requests.clear()
+        client.batch.import_objects(books.file("a.csv", "name,price\nTea,9.5\n"), class_name, **options)
+        return len(requests)
+
+    with client_behind(count) as client:
+        cost("WarmUp")
+        assert cost("Typed") <= cost("Texts", detect_types=False) + 4
+        assert cost("Typed") == cost("Texts", detect_types=False)
