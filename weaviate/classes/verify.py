@@ -63,7 +63,10 @@ class Verifier:
 
 
 def differences(schema: Mapping[str, Any], models: Iterable[type[Model]]) -> list[str]:
-    """Compare typed classes with a schema, and return a message for each difference. Extra classes are ignored."""
+    """Compare typed classes with a schema, and return a message for each difference. Extra classes are ignored.
+
+    A schema has no aliases. For a class whose name may be an alias, as after a migration, use `verify`.
+    """
     classes: list[JsonObject] = schema.get("classes") or []
     by_name = {item.get("class"): item for item in classes}
     return [line for model in models for line in _of_class(model, by_name.get(model.__collection__))]

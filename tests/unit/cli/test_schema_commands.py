@@ -187,7 +187,7 @@ def test_typed_classes_are_generated_and_verified_under_the_old_name(command):
         generate(["classes", "--url", server.url, "--out", "made.py"])
         made = runpy.run_path("made.py")
 
-        assert made["verify"](client) == weaviate.classes.differences(client.schema.get(), [made["Article"]]) == []
+        assert made["verify"](client) == []
     assert "Article_v2" not in Path("made.py").read_text()
 
 
