@@ -61,7 +61,7 @@ def marks_of_values(values: Iterable[Any]) -> int:
     """Return the marks of some values. Every write passes this loop, so the common types need no call."""
     marks = 0
     for value in values:
-        kind = type(value)
+        kind: type = type(value)
         if kind is str:
             size = len(value)
             if not size or value.isspace():
@@ -121,11 +121,12 @@ def _marks_in_json(value: Any) -> int:
 
 
 def _may_have_rows(vector: Any) -> bool:
-    if type(vector) is list:
-        return bool(vector) and type(vector[0]) is not float and bool(has_rows(vector))
-    if type(vector) is dict:
+    kind: type = type(vector)
+    if kind is list:
+        return bool(vector) and not isinstance(vector[0], float) and bool(has_rows(vector))
+    if kind is dict:
         return any(map(_may_have_rows, vector.values()))
-    return (type(vector) is tuple or getattr(vector, "ndim", 1) > 1) and bool(has_rows(vector))
+    return (kind is tuple or getattr(vector, "ndim", 1) > 1) and bool(has_rows(vector))
 
 
 def plain(value: Any) -> Any:

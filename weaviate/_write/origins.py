@@ -67,6 +67,8 @@ def _lost_parts(typed: Model, name: str, stored: Any) -> list[str]:
 
 def _refuse_unread_values(target: Target, write: Write) -> Flow[None]:
     """A whole write lacks the values that the object's module lacks, and those that its query did not select."""
+    if target.kind == "create" or not _is_original(target, write):  # a copy erases nothing of the original
+        return
     typed = _typed(write)
     kind = type(typed).__name__
     if names := typed._undeclared_names():
@@ -75,7 +77,7 @@ def _refuse_unread_values(target: Target, write: Write) -> Flow[None]:
             f"{', '.join(names)}. Generate the module again, or change the object with data_object.update or "
             "batch.update_objects"
         )
-    if typed._complete or target.kind == "create" or not _is_original(target, write):  # a copy erases nothing
+    if typed._complete:
         return
     from weaviate.classes.record_writes import selected_parts
 

@@ -195,8 +195,8 @@ def _refuse_far_dates(target: Target, write: Write) -> Flow[None]:
             )
 
 
-BLANK_TEXT = Rule("blank-text", ALL | {"copy"}, marks.BLANK, _keep_out_blanks)
-FAR_DATE = Rule("far-date", ALL | {"copy"}, marks.FAR_DATE, _refuse_far_dates)
+BLANK_TEXT = Rule("blank-text", {*ALL, "copy"}, marks.BLANK, _keep_out_blanks)
+FAR_DATE = Rule("far-date", {*ALL, "copy"}, marks.FAR_DATE, _refuse_far_dates)
 
 
 # Values that one API rejects

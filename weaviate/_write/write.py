@@ -136,15 +136,16 @@ class Target:
 
     def look_up(self) -> Flow[ClassLookUp]:
         """Return the class as the server had it within the last minute, also if it was hidden."""
-        if self.found is None:
-            catalog = Catalog.of(self.connection)
-            key = "written to", self.class_name
-            known = catalog.recall(key)
-            if known.is_current and (known.value.may_exist or self._trusts_absence):
-                self.found = known.value
-            else:
-                self.found = yield from catalog.learn(key, self._ask(known.value))
-        return self.found
+        if self.found is not None:
+            return self.found
+        catalog = Catalog.of(self.connection)
+        key = "written to", self.class_name
+        known = catalog.recall(key)
+        found: ClassLookUp = known.value
+        if not (known.is_current and (found.may_exist or self._trusts_absence)):
+            found = yield from catalog.learn(key, self._ask(known.value))
+        self.found = found
+        return found
 
     @property
     def _trusts_absence(self) -> bool:

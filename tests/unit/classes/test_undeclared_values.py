@@ -7,6 +7,7 @@ import pytest
 from tests.support.definitions import ONE, TWO, declare, stored, typed
 from tests.support.tools import generated_module
 from weaviate.exceptions import BatchError
+from weaviate.warnings import WeaviateWarning
 
 PAY = {"low": 1, "period": "year"}
 VALUES = {"title": "cook", "memo": "of the north", "pay": PAY}
@@ -56,20 +57,11 @@ COPIES = {
 
 
 @pytest.mark.parametrize("write", COPIES)
-def test_a_copy_that_would_lack_a_value_is_refused(client, read, write):
-    job = read({"title": "cook", "memo": "of the north"})
-
-    with pytest.raises((ValueError, BatchError), match="stored without them: memo"):
-        COPIES[write](client, job)
-
-    assert stored(client, "Job", tenant="south") == {}
-
-
-@pytest.mark.parametrize("write", COPIES)
 def test_another_tenant_gets_no_property_that_the_program_cannot_see(client, read, write):
     job = read({"title": "cook", "memo": "of the north"})
 
-    COPIES[write](client.with_options(accept=["erased-values"]), job)
+    with pytest.warns(WeaviateWarning, match="stored without them: memo"):
+        COPIES[write](client, job)
 
     assert list(stored(client, "Job", tenant="south").values()) == [{"title": "cook"}]
 
