@@ -61,7 +61,7 @@ def marks_of_values(values: Iterable[Any]) -> int:
     """Return the marks of some values. Every write passes this loop, so the common types need no call."""
     marks = 0
     for value in values:
-        kind: type = type(value)
+        kind = value.__class__
         if kind is str:
             size = len(value)
             if not size or value.isspace():
@@ -121,7 +121,7 @@ def _marks_in_json(value: Any) -> int:
 
 
 def _may_have_rows(vector: Any) -> bool:
-    kind: type = type(vector)
+    kind = vector.__class__
     if kind is list:
         return bool(vector) and not isinstance(vector[0], float) and bool(has_rows(vector))
     if kind is dict:
