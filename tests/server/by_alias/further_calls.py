@@ -48,7 +48,8 @@ OBJECTS = {
     "get_by_id:missing": Call(lambda c: c.data_object.get_by_id(NEW, class_name=c.name)),
     "get_by_id:node": Call(lambda c: c.titles(c.data_object.get_by_id(ONE, None, True, c.name, "node1")), ["Tides"]),
     "update:none": Call(
-        lambda c: c.data_object.update({"title": None}, c.name, TWO), stores=BEFORE | {TWO: Stored("")}
+        lambda c: c.client.with_options(accept=["stale-vector"]).data_object.update({"title": None}, c.name, TWO),
+        stores=BEFORE | {TWO: Stored("")},
     ),
     "update:missing": Call(lambda c: status_of(c.data_object.update, c.values(), c.name, NEW), 404),
     "delete:missing": Call(lambda c: c.data_object.delete(NEW, c.name)),
@@ -57,7 +58,9 @@ OBJECTS = {
         lambda c: c.titles(c.data_object.export(c.name, vectors=True, parallel=2).to_dicts()), BOTH
     ),
     "add_reference:by_uuid": Call(lambda c: in_block(c, add_reference_by_uuid), stores=LINKED),
-    "import_objects:reference": Call(lambda c: c.batch.import_objects([LINKED_ROW], MEMO).stored, 1, LINKED),
+    "import_objects:reference": Call(
+        lambda c: c.batch.import_objects([LINKED_ROW], MEMO, if_exists="replace").stored, 1, LINKED
+    ),
     "update_objects:reference": Call(lambda c: c.batch.update_objects(MEMO, [LINKED_ROW]).updated, 1, LINKED),
     "delete_objects:dry_run": Call(lambda c: deleted(c, dry_run=True), 0),
 }
