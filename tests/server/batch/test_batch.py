@@ -13,7 +13,7 @@ from weaviate import Shard, Tenant, WeaviateErrorRetryConf
 from weaviate import classes as wv
 from weaviate.classes import with_class_name
 from weaviate.connect.protobuf import decode
-from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.exceptions import BatchError, UnexpectedStatusCodeException
 from weaviate.util import generate_uuid5, get_valid_uuid
 
 MISSING = "00000000-0000-0000-0000-00000000000a"
@@ -163,6 +163,7 @@ def test_a_reference_from_an_object_that_is_not_there(client, articles):
     assert counts.stored + counts.failed == 1
 
 
+@pytest.mark.not_for(*BACK_ENDS, reason="local mode adds the reference without an error, and warns")
 def test_a_rejected_reference_that_the_server_has_stored_is_not_reported_as_missing(client, articles):
     client.schema.property.create(articles, {"name": "next", "dataType": [articles]})
     source = client.data_object.create({"next": []}, articles)
@@ -343,10 +344,11 @@ def test_an_import_can_be_run_again(client, articles):
     rows = [{"number": number, "embedding": [number, 1]} for number in range(57)] + [{"number": float("nan")}]
 
     for _ in range(2):
-        with pytest.warns(UserWarning, match=r"^1 of 58 objects .*properties\.number: nan"):
-            result = client.batch.import_objects(
+        with pytest.raises(BatchError, match=r"properties\.number: nan") as raised:
+            client.batch.import_objects(
                 rows, articles, uuid="content", vector=lambda row: row.get("embedding"), progress=False
             )
+        result = raised.value.result
         assert (result.read, result.stored, len(result.failed)) == (58, 57, 1)
         assert number_of(client, articles) == 57
     assert_searchable(client, articles)

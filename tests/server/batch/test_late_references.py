@@ -152,7 +152,7 @@ def test_a_tenant_gets_the_references_whose_targets_exist(client, make_pages):
     client.schema.add_class_tenants(name, [weaviate.Tenant("ada")])
 
     with pytest.warns(UserWarning, match="stored without a reference"):
-        result = client.batch.import_objects(rows(name), name, uuid="id", tenant="ada")
+        result = client.batch.import_objects(rows(name), name, uuid="id", tenant="ada", raise_on_error=False)
 
     assert [item.object["n"] for item in result.failed] == [5, 6]
     assert parents(client, name, "ada") == PARENTS | {5: [], 6: [6, 1]}
