@@ -112,16 +112,6 @@ def import_a_file(task):
     assert task.stored() == [0, 1, 2]
 
 
-def import_by_key(task):
-    task.client.batch.import_objects([{"id": uid(2), "n": 2}], task.name)
-    assert task.stored() == [0, 1, 2]
-
-
-def replace_by_key(task):
-    task.client.batch.import_objects([{"id": uid(1), "n": 7}], task.name, if_exists="replace")
-    assert task.stored() == [0, 7]
-
-
 def import_missing_objects(task):
     task.client.batch.import_objects([{"id": uid(1), "n": 7}, {"id": uid(2), "n": 2}], task.name, if_exists="skip")
     assert task.stored() == [0, 1, 2]
@@ -217,9 +207,7 @@ TASKS = {
     "Add a cross-reference": add_reference,
     "Delete an object": delete,
     "Add objects in a `with client.batch` block": add_in_a_batch,
-    "`import_objects` without keys": import_objects,
-    "`import_objects` with keys": import_by_key,
-    '`import_objects` with `if_exists="replace"`': replace_by_key,
+    "`import_objects`": import_objects,
     "`import_objects` from a CSV file": import_a_file,
     '`import_objects` with `if_exists="skip"`': import_missing_objects,
     "`import_objects` with a new property": import_a_new_property,
@@ -273,7 +261,7 @@ def failure(url, key, title, permissions, tenant):
                 TASKS[title](
                     Task(admin, client.with_options(tenant=tenant) if tenant else client, name, tenant, url, key)
                 )
-        except (weaviate.WeaviateBaseError, AssertionError, UserWarning, ValueError) as error:
+        except (weaviate.WeaviateBaseError, AssertionError, UserWarning) as error:
             return error
         finally:
             admin.roles.delete(name)

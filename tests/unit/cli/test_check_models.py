@@ -304,15 +304,15 @@ class Exported:
     closedBy: str
     vector: list[float]
 rows, names = [Row(uuid, "Printer", [1.0])], {"title": "subject"}
-client.batch.import_objects(rows, Ticket, uuid="key", vector="embedding", rename={"title": "subject"})
+client.batch.import_objects(rows, Ticket, uuid="key", vector="embedding", rename={"title": "subject"}, if_exists="replace")
 client.batch.import_objects(rows, Ticket, uuid="key", vector="embedding", rename=names)
-client.batch.import_objects([Exported(uuid, "bob", [1.0])], Ticket)
+client.batch.import_objects([Exported(uuid, "bob", [1.0])], Ticket, if_exists="replace")
 ## dicts with the keys of an import, computed keys, and whole objects
 name, ticket = "owner", {"owner": "bob"}
 client.data_object.update({"closed_by": "bob", name: "ann", "meta": {"channel": "mail"}}, Ticket, uuid)
-client.batch.import_objects([{"id": uuid, "closedBy": "bob", "vector": [1.0], **ticket}], Ticket)
+client.batch.import_objects([{"id": uuid, "closedBy": "bob", "vector": [1.0], **ticket}], Ticket, if_exists="replace")
 client.batch.import_objects([{"title": "Toner"}], Ticket, rename={"title": "subject"})
-client.batch.import_objects([{"id": uuid, "class": "Ticket", "properties": ticket}], Ticket)
+client.batch.import_objects([{"id": uuid, "class": "Ticket", "properties": ticket}], Ticket, if_exists="replace")
 client.batch.update_objects(Ticket, [{"_additional": {"id": uuid}, "owner": None}])
 ## aliases from a function
 class Shouted(BaseModel):

@@ -38,7 +38,7 @@ def test_a_typed_object():
 
 @pytest.mark.filterwarnings("ignore:.* not stored")
 def test_the_result_of_an_import_lists_what_failed(library):
-    result = library.batch.import_objects([{"title": "Tides"}, {"title": 1}], "Article")
+    result = library.batch.import_objects([{"title": "Tides"}, {"title": 1}], "Article", raise_on_error=False)
 
     title, *table = shown(result)
     assert title == f"Stored 1 of 2 objects in {result.seconds:.1f} s, 1 failed"

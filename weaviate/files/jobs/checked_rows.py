@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._write import rules
 from weaviate._write.marks import READ
+from weaviate._write.write import model_of
 from weaviate.files.sources.base_source import ROW_ERRORS
 from weaviate.types import TypedClass
 
@@ -25,11 +26,14 @@ def marked_rows(read: ReadPart) -> Iterator[tuple[int, Write]]:
     items = read.part.items
     for position, (values, uuid, vector) in enumerate(read.entries):
         if values.__class__ is dict:
-            item = items[position] if items else None
-            was_read = isinstance(item, TypedClass) and cast("Any", item)._origin.was_read
-            model = type(item) if was_read else None  # the planner has created what a new object needs
+            item: Any = items[position] if items else None
+            model = model_of(item, None) if _was_read(item) else None  # the planner creates what a new object needs
             if write := rules.marked("import", model, uuid, values, vector, item):
                 yield position, write
+
+
+def _was_read(item: object) -> bool:
+    return isinstance(item, TypedClass) and bool(cast("Any", item)._origin.was_read)
 
 
 def check_rows(target: Target, read: ReadPart) -> Flow[None]:
