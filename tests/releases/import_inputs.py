@@ -332,6 +332,7 @@ def outcome(client, given):
     """Import into the class Book. Return the data types, the objects and the failed rows, or that the import stops."""
     if given.properties and not client.schema.exists("Book"):
         client.schema.create_class({"class": "Book", "properties": given.properties})
+    client.batch.configure(raise_on_error=False)
     try:
         with warnings.catch_warnings(action="ignore"):
             result = client.batch.import_objects(given.source(), "Book", **given.options)
