@@ -60,8 +60,7 @@ def test_an_index_is_stored_if_its_property_holds_all_labels(books, kind, labels
     assert books.column("key") == values
 
 
-@pytest.mark.filterwarnings("ignore:.*1152921504606846977")
-def test_a_program_s_long_integer_in_a_list_is_sent(books):
+def test_a_program_s_long_integer_in_a_list_is_not_rounded(books):
     books.create(times="int[]")
 
-    assert books.load([{"times": [2**60 + 1]}]).stored == 1
+    assert "which Weaviate would store as" in books.load([{"times": [2**60 + 1]}]).failed[0].reason
