@@ -72,7 +72,8 @@ def test_a_published_package_keeps_the_text_of_its_pages_and_links_to_its_site(t
 
     with zipfile.ZipFile(next(tmp_path.glob("dist/*.whl"))) as archive:
         installation = archive.read(f"{package}/docs/installation.md").decode()
-    assert installation == (ROOT / "docs" / "installation.md").read_text("utf-8")
+    page = (ROOT / "docs" / "installation.md").read_text("utf-8")
+    assert installation == page.replace("(../CHANGELOG.md)", "(changelog.md)")
     assert metadata.get_all("Project-URL") == [
         "Documentation, https://team.github.io/weaviate-typed/",
         f"Source, {repository}",

@@ -31,7 +31,7 @@ def test_nothing_imports_from_a_conftest_or_from_a_test_file():
     found = [(name, it) for name, it in imports if re.search(r"\b(conftest|test_\w+)\b", it)]
 
     # This one is in a program that runs in the checkout of a release.
-    assert found == [("test_checkpoints.py", "from tests.unit.migration import test_interruptions as old")]
+    assert found == [("write_formats.py", "from tests.unit.migration import test_interruptions as old")]
 
 
 @pytest.mark.exhaustive
