@@ -150,6 +150,20 @@ def test_a_date_format_must_find_a_year(books, date_format):
         books.load([{"v": "a"}], date_format=date_format)
 
 
+def test_a_date_format_of_only_digits_leaves_shorter_numbers_alone(books):
+    books.load(books.file("a.csv", "day,order\n20240325,100123\n"), date_format="%Y%m%d")
+
+    assert (books.column("day"), books.column("order")) == ([MARCH], [100123])
+
+
+def test_a_date_of_only_digits_fails_if_it_has_lost_one(books):
+    books.create(n="text", v="date")
+
+    result = books.load(column(books, "25032024", "1112024"), date_format="%d%m%Y")
+
+    assert (values(books), len(result.failed)) == ([MARCH], 1)
+
+
 def test_an_empty_list_separator_keeps_each_cell_as_one_item(books):
     books.create(n="text", v="text[]")
 

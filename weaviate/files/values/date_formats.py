@@ -130,11 +130,16 @@ def order_of_format(form: str | None) -> str | None:
 
 @lru_cache(2**12)
 def read_formatted(text: str, form: str) -> str | None:
-    """Convert a date in a format of `strptime` to an RFC 3339 timestamp. Returns None if it has another format."""
+    """Convert a date in a format of `strptime` to an RFC 3339 timestamp. Returns None if it has another format.
+
+    A date of only digits must have all of them, because `strptime` reads the number 100123 as 1001-02-03.
+    """
     try:
-        return _with_zone(datetime.datetime.strptime(text, form))  # noqa: DTZ007 - without a zone, it is UTC
+        moment = datetime.datetime.strptime(text, form)  # noqa: DTZ007 - without a zone, it is UTC
     except ValueError:
         return None
+    lacks_digits = text.isdigit() and len(text) < len(moment.strftime(form))
+    return None if lacks_digits else _with_zone(moment)
 
 
 def read_date(cell: str, order: str | None = None, form: str | None = None) -> str:
