@@ -221,6 +221,14 @@ def test_the_name_of_a_column_can_show_codes(books):
     assert books.types() == {"zip": "text", "version": "text"}
 
 
+@pytest.mark.parametrize("form", ["csv", "xlsx"])
+@pytest.mark.parametrize("cell", ["20240325_0001", "2024-03-25_01", "2024-03-25 10-12", "2024-03-25 10:00-12:00"])
+def test_a_code_or_a_span_of_hours_that_starts_with_a_date_stays_a_text(books, form, cell):
+    books.load(written([{"n": "a", "v": cell}], form, books.folder))
+
+    assert values(books) == [cell]
+
+
 def test_a_late_cell_keeps_a_new_column_a_text(books):
     books.load(column(books, *["12"] * 1000, "007"))
 

@@ -65,6 +65,9 @@ _SHORT_FRACTIONS = (re.compile(r"\.[1-9]\n"), re.compile(r"\.[1-9]0\n"))
 _UNLIKE_A_NUMBER = re.compile(r"[eE]\d|\n\d+(?:(?:\.\d+){3}|(?: \d+)+)\n|[1-9](?:\.?\d){17,}(?<!0)")
 """Finds codes such as 2E10, IP addresses, phone numbers, and more digits than a float holds."""
 
+_UNLIKE_A_DATE = re.compile(r"^[\d-]{8,10}(?:_| \d+(?:-\d+)?$)| \d\d?:\d\d ?-\d\d:\d\d$")
+"""Finds codes such as 20240325_0001, and spans such as 10:00-12:00, whose end would be read as a time zone."""
+
 
 class CellSurvey:
     """Narrows down the data types that a column of strings can have, and records examples of its formats.
@@ -104,6 +107,7 @@ class CellSurvey:
         self._data_type = data_type
         self._is_key = is_key
         self._is_sheet = is_sheet
+        self._proves = proves
         self._date_order: str | None = options.get("date_order")
         self._date_format: str | None = options.get("date_format")
         self._reads_strings = bool(options.get("detect_types") or self.needs_proof) and not _CODE_COLUMN.search(name)
@@ -226,7 +230,7 @@ class CellSurvey:
             return True
         if len(text) > 4 and self._has_given_format(text):
             return True
-        if len(text) < 8 or text.isdigit():
+        if len(text) < 8 or text.isdigit() or (self._proves and _UNLIKE_A_DATE.search(text)):
             return False
         is_month_first = shape_of(text) in {DateShape.MONTH_FIRST, DateShape.MONTH_FIRST_WITH_POINTS}
         try:
