@@ -229,6 +229,12 @@ def test_a_code_or_a_span_of_hours_that_starts_with_a_date_stays_a_text(books, f
     assert values(books) == [cell]
 
 
+def test_conversions_are_no_versions(books):
+    books.load(books.file("a.csv", "Conversions,appVersion\n9.5,3.11\n"))
+
+    assert books.types() == {"conversions": "number", "appVersion": "text"}
+
+
 def test_a_late_cell_keeps_a_new_column_a_text(books):
     books.load(column(books, *["12"] * 1000, "007"))
 

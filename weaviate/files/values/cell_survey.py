@@ -50,6 +50,9 @@ _CODE_COLUMN = re.compile(
 )
 """Matches the names of columns that hold codes, such as zip or phone. Their digit strings stay text."""
 
+_VERSION_COLUMN = re.compile(r"(?<!con)version", re.IGNORECASE)
+"""Matches the names of columns in which 3.10 is no number, but not Conversions."""
+
 _SHORTEST_NUMBER = re.compile(r"0|-?[1-9]\d{0,14}|-?(?:0|[1-9]\d{0,8})\.\d{0,5}[1-9]", re.ASCII)
 _UNLIKE_A_LIST = re.compile(r"^[+-]?0,|,0|,\d0$|\.\d{3},")
 _WHOLE_NUMBER = re.compile(r"0|-?[1-9]\d{0,14}", re.ASCII)
@@ -89,7 +92,7 @@ class CellSurvey:
         self.name = name
         self.is_new = data_type is None
         self.is_int = data_type == "int"
-        self.needs_proof = proves and self.is_new and not (is_sheet or is_key or "version" in name.lower())
+        self.needs_proof = proves and self.is_new and not (is_sheet or is_key or _VERSION_COLUMN.search(name))
         self.null_lines: dict[str, int] = {}
         self.marks: dict[str, Example] = {}
         """The first number with each decimal mark: ".", ",", or "?" for ambiguous."""
