@@ -235,6 +235,13 @@ def test_conversions_are_no_versions(books):
     assert books.types() == {"conversions": "number", "appVersion": "text"}
 
 
+@pytest.mark.parametrize("sign", ["$", "$ NA"])
+def test_a_currency_sign_without_a_number_keeps_a_new_column_a_text(books, sign):
+    books.load(column(books, "$2.50", sign, "$3.00"))
+
+    assert values(books) == ["$2.50", sign, "$3.00"]
+
+
 def test_a_late_cell_keeps_a_new_column_a_text(books):
     books.load(column(books, *["12"] * 1000, "007"))
 

@@ -197,7 +197,7 @@ class CellSurvey:
             if MAY_BE_AMOUNT.search(cell):
                 sign, number = split_amount(cell)
                 self.currencies.add(sign)
-            bare.append(number)
+            bare.append(number if _is_filled(number) else cell)  # a sign alone is no missing value
         if len(self.currencies - {""}) > 1:
             self._number_marks.clear()
         return bare
