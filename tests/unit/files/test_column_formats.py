@@ -242,6 +242,12 @@ def test_a_currency_sign_without_a_number_keeps_a_new_column_a_text(books, sign)
     assert values(books) == ["$2.50", sign, "$3.00"]
 
 
+def test_a_note_quotes_an_amount_with_its_currency_sign(books, caplog):
+    books.load(written([{"v": 500}, {"v": "$1,000.00"}, {"v": 4}], "xlsx", books.folder))
+
+    assert "line 3 has the text '$1,000.00'" in caplog.text
+
+
 def test_a_late_cell_keeps_a_new_column_a_text(books):
     books.load(column(books, *["12"] * 1000, "007"))
 

@@ -164,6 +164,7 @@ class CellSurvey:
             if null not in self.null_lines and null in cells:
                 self.null_lines[null] = lines[cells.index(null)]
         are_plain = False
+        written = cells
         if self.is_number:
             text = _joined(cells)
             are_plain = text.count("\n") == len(cells) + 1 and bool(_PLAIN_NUMBERS.fullmatch(text))
@@ -179,7 +180,8 @@ class CellSurvey:
             may_be_numbers = bool(self._number_marks)
             self._narrow(cells, are_plain=are_plain)
             if may_be_numbers and not (self._number_marks or self._is_key or _CODE_COLUMN.search(self.name)):
-                self._stray = _stray_among_numbers(lines, cells, is_sheet=self._is_sheet)
+                line = _line_of_stray(lines, cells, is_sheet=self._is_sheet)
+                self._stray = None if line is None else (line, written[lines.index(line)])
         if self.is_date:
             self._find_date_shapes(lines, cells)
 
@@ -387,15 +389,15 @@ class CellSurvey:
         return Note(f"{text}. To store numbers, correct that cell, or create the class first")
 
 
-def _stray_among_numbers(lines: Sequence[int], cells: Sequence[str], *, is_sheet: bool) -> Example | None:
-    """Return the first cell that is no number, if most are. In a sheet, that may be a number in a text cell."""
+def _line_of_stray(lines: Sequence[int], cells: Sequence[str], *, is_sheet: bool) -> int | None:
+    """Return the line of the first cell that is no number, if most are. In a sheet, a text cell may be that one."""
     filled = [(line, cell) for line, cell in zip(lines, cells, strict=True) if _is_filled(cell)]
     others = [(line, cell) for line, cell in filled if not any(is_number(cell.strip(), mark) for mark in ".,")]
     if 2 * len(others) >= len(filled):
         return None
     if is_sheet and not others:
         others = [(line, cell) for line, cell in filled if not isinstance(cell, TypedCell)]
-    return next(iter(others), None)
+    return others[0][0] if others else None
 
 
 def _joined(cells: Collection[str]) -> str:
