@@ -105,6 +105,8 @@ def test_a_property_a_key_or_an_option_confirms_a_header(stock, content, options
     ("below", "line", "count"),
     [
         ("Total,5,4.0\n", 4, 1),
+        ("Total sales,5,4.0\n", 4, 1),
+        ("Total (2 items),5,\n", 4, 1),
         (",5,4.0\n", 4, 1),
         (",,\n,5,\n", 5, 1),
         (",,\nCounted on Monday,,\n", 5, 1),
@@ -140,6 +142,8 @@ def test_a_footer_is_skipped_wherever_a_chunk_of_rows_ends(stock):
     [
         "name,qty\nTea,2\nRice,3\nTotal,40\n",
         "name,qty\nTea,2\nRice,3\nSalt,5\n",
+        "name,qty\nTea,2\nRice,3\nSumac,5\n",
+        "name,qty\nTea,2\nRice,3\nTotal Recall,4\n",
         "name,qty\nTea,2\nRice,3\n,5\n",
         "name,qty\nTea,2\nRice,3\nSource Code: Part Two,\n",
         "name,qty\n\nTea,2\n\nRice,3\n\nSalt,\n",
