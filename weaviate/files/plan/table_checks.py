@@ -107,8 +107,7 @@ def _refuse_doubtful_header(plan: ImportPlan, header: Header, *, has_properties:
 
 
 def _refuse_footer(source: CellSource) -> None:
-    footer = source.footer()
-    if any(len(cells) == len(source.names) for _, cells in footer):  # rows of another width fail by themselves
+    if footer := source.footer():
         line, cells = footer[0]
         raise FileError(
             f"line {line} has {shortened(' '.join(filter(None, cells)))}, which seems to be a total or a note below "
