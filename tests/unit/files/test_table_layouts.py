@@ -77,6 +77,38 @@ def test_for_a_new_class_a_wide_title_is_refused_with_the_line_to_skip(books, ab
     assert stored(books) == ROWS
 
 
+@pytest.mark.parametrize("units", [",kg,EUR", ",%,%", "-,,$"])
+@pytest.mark.parametrize("has_class", [False, True])
+def test_a_row_of_units_is_refused_with_the_options_that_skip_it(books, units, has_class):
+    if has_class:
+        books.create(name="text", qty="int", price="number")
+    path = books.file("a.csv", "Stock list\n" + TABLE.replace("\n", f"\n{units}\n", 1))
+    with pytest.raises(ValueError, match=r"^line 3 .* units.*skip_lines=3 .*columns=\['name', 'qty', 'price'\]$"):
+        books.load(path)
+
+    books.load(path, skip_lines=3, columns=["name", "qty", "price"])
+
+    assert stored(books) == ROWS
+
+
+def test_a_row_of_units_is_stored_on_request(books):
+    assert books.load(books.file("a.csv", "name,qty\n,kg\nTea,2\nRice,3\n"), skip_lines=0).stored == 3
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        "name,qty\nSalt,some\nTea,2\nRice,3\n",
+        "qty,price\nNA,NA\n1,2\n3,4\n",
+        "qty,price\n<1,?\n1,2\n3,4\n",
+        "qty,price\nsome,5\n1,2\n3,4\n",
+        "code\nA\n1\n2\n",
+    ],
+)
+def test_a_first_row_that_only_resembles_units_is_stored(books, content):
+    assert books.load(books.file("a.csv", content)).stored == 3
+
+
 def test_a_header_that_names_no_property_needs_to_be_confirmed(stock):
     path = stock.file("a.csv", "color,taste\ngreen,mild\n")
     with pytest.raises(ValueError, match=r"line 1 has color, taste, and names no property of Book.*skip_lines=0$"):

@@ -34,6 +34,8 @@ def check_table(plan: ImportPlan, properties: Mapping[str, str | None]) -> None:
         check_names(properties, is_table=False)
         return
     _check_names(plan, source.header, properties)
+    if source.header.units and plan.request.options.get("skip_lines") is None:
+        raise _row_of_units(source.header)
     if not _is_header_confirmed(plan, properties):
         _refuse_doubtful_header(plan, source.header, has_properties=bool(properties))
     _refuse_footer(source)
@@ -76,6 +78,18 @@ def _refuse_unnamed(plan: ImportPlan, header: Header) -> None:
         advice = f"Name the column with rename= (--rename), or if line {line} is the header, skip to it"
         raise FileError(f"{text}. {advice}", "skip_lines", line - 1)
     raise FileError(f"{text}. Name the column", "rename", {name: "name"})
+
+
+def _row_of_units(header: Header) -> FileError:
+    """Return the error for a row of units. No option skips that row alone, so `columns` takes the place of the header."""
+    line = header.units
+    as_header = f"If it is the header, pass skip_lines={line - 1}. " if header.rival == line else ""
+    return FileError(
+        f"line {line} has only words or signs above numbers, and seems to be a row of units. {as_header}To store it, "
+        f"pass skip_lines={header.line - 1}. To skip it, pass skip_lines={line} (--skip-lines {line}) and",
+        "columns",
+        header.names,
+    )
 
 
 def _is_header_confirmed(plan: ImportPlan, properties: Mapping[str, str | None]) -> bool:

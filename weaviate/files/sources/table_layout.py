@@ -16,7 +16,7 @@ from weaviate._core.uuids import is_uuid
 from weaviate.files.import_report import FileError, Note
 from weaviate.files.values.cell_formats import looks_like_value, read_float, split_amount
 from weaviate.files.values.column_names import is_unnamed, listed_names, name_key, spelling_key
-from weaviate.files.values.conversions import NULLS
+from weaviate.files.values.conversions import NO_VALUES, NULLS
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
@@ -36,6 +36,9 @@ FOOTER_ROWS = 30
 _LONGEST_NAME = 255
 
 _LINE_END = re.compile(r"\r\n?|\n")
+_FIGURE = re.compile(r"\W{0,3}\d")
+"""Matches the start of a number, an amount, a limit such as <1, or a date."""
+
 _TOTAL = re.compile(
     r"(grand |sub)?(totals?|totale|totaal|sum|summe|gesamt(summe|ergebnis)?|итого|合计|合計)\b:?", re.IGNORECASE
 )
@@ -57,6 +60,8 @@ class Header(NamedTuple):
     """The header as the file has it."""
     rival: int = 0
     """A later line that looks more like the header, or 0."""
+    units: int = 0
+    """The line below the header if it seems to have the units of the columns, or 0."""
 
 
 def find_header(
@@ -71,7 +76,8 @@ def find_header(
     if not filled:
         return None
     if not is_given and (best := _row_with_properties(filled, properties)):
-        return _header(*filled[best], renamed, [above for above, _ in filled[:best]])
+        header = _header(*filled[best], renamed, [above for above, _ in filled[:best]])
+        return header._replace(units=_line_of_units(filled[best + 1 :]))
     width = Counter(len(cells) for _, cells in filled).most_common(1)[0][0]
     width = max(_used_width(cells) for _, cells in filled if len(cells) == width)
     for line, cells in filled:
@@ -80,7 +86,8 @@ def find_header(
             if not is_given:
                 _refuse_row_of_values(line, cells, renamed, filled)
             header = _header(line, cells, renamed, [above for above, _ in filled if above < line])
-            return header._replace(rival=_rival(cells[:width], [row for row in filled if row[0] > line]))
+            below = [row for row in filled if row[0] > line]
+            return header._replace(rival=_rival(cells[:width], below), units=_line_of_units(below))
         if not is_title:
             other, wide = next((line, cells) for line, cells in filled if _used_width(cells) >= width)
             raise FileError(
@@ -129,6 +136,30 @@ def _names_above_numbers(names: Sequence[str], rows: Sequence[Sequence[str]]) ->
         if len(values) > 1 and all(map(looks_like_value, values)):
             found.append(name.strip())
     return found
+
+
+def _line_of_units(rows: Sequence[Line]) -> int:
+    """Return the line of the first row if each of its values is a word or a sign above numbers or dates, or else 0.
+
+    So a row with a label or a number of its own is data, and so is one that only says that its values are missing.
+    """
+    if not rows or len(rows[0][1]) < 2:
+        return 0
+    line, cells = rows[0]
+    units = {place: cell for place in range(len(cells)) if (cell := _value_at(cells, place))}
+    if not units or any(_FIGURE.match(unit) or unit == "?" for unit in units.values()):
+        return 0
+    for place in units:
+        values = [value for _, row in rows[1:] if (value := _value_at(row, place))]
+        if len(values) < 2 or not all(map(_FIGURE.match, values)):
+            return 0
+    return line
+
+
+def _value_at(cells: Sequence[str], place: int) -> str:
+    """Return a cell without the spaces around it, or "" if it is absent or stands for no value."""
+    text = cells[place].strip() if place < len(cells) else ""
+    return "" if text.lower() in NO_VALUES else text
 
 
 def without_group_labels(
