@@ -109,6 +109,13 @@ def test_a_first_row_that_only_resembles_units_is_stored(books, content):
     assert books.load(books.file("a.csv", content)).stored == 3
 
 
+def test_below_scattered_titles_the_line_with_the_most_names_is_suggested_as_the_header(books):
+    path = books.file("a.csv", "Stock,,,March\n,Main,shop,\nname,qty,price,unit\nTea,2,1.5,kg\n")
+
+    with pytest.raises(ValueError, match=r"If line 3 is the header.*skip_lines=2$"):
+        books.load(path)
+
+
 def test_a_header_that_names_no_property_needs_to_be_confirmed(stock):
     path = stock.file("a.csv", "color,taste\ngreen,mild\n")
     with pytest.raises(ValueError, match=r"line 1 has color, taste, and names no property of Book.*skip_lines=0$"):

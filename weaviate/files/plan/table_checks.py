@@ -73,6 +73,7 @@ def _refuse_unnamed(plan: ImportPlan, header: Header) -> None:
     line = plan.columns[name].first_line
     text = f"{name} has no name in the header, but {plan.columns[name].first!r} in line {line}"
     if len(unnamed) > 1:
+        line = header.fullest or line
         raise FileError(f"{text}. If line {line} is the header, skip the lines before it", "skip_lines", line - 1)
     if header.rival == line:
         advice = f"Name the column with rename= (--rename), or if line {line} is the header, skip to it"

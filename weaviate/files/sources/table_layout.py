@@ -60,6 +60,8 @@ class Header(NamedTuple):
     """The header as the file has it."""
     rival: int = 0
     """A later line that looks more like the header, or 0."""
+    fullest: int = 0
+    """The first of the later lines with the most names and no number, if it has more than the header, or 0."""
     units: int = 0
     """The line below the header if it seems to have the units of the columns, or 0."""
 
@@ -87,7 +89,9 @@ def find_header(
                 _refuse_row_of_values(line, cells, renamed, filled)
             header = _header(line, cells, renamed, [above for above, _ in filled if above < line])
             below = [row for row in filled if row[0] > line]
-            return header._replace(rival=_rival(cells[:width], below), units=_line_of_units(below))
+            return header._replace(
+                rival=_rival(cells[:width], below), fullest=_fullest_names(cells, below), units=_line_of_units(below)
+            )
         if not is_title:
             other, wide = next((line, cells) for line, cells in filled if _used_width(cells) >= width)
             raise FileError(
@@ -136,6 +140,13 @@ def _names_above_numbers(names: Sequence[str], rows: Sequence[Sequence[str]]) ->
         if len(values) > 1 and all(map(looks_like_value, values)):
             found.append(name.strip())
     return found
+
+
+def _fullest_names(header: Sequence[str], below: Sequence[Line]) -> int:
+    """Return the first of the lines with the most cells and no number, if it has more than the header, or else 0."""
+    counts = {line: _count_filled(cells) for line, cells in below[:TITLE_ROWS] if not any(map(_FIGURE.match, cells))}
+    fuller = [line for line, count in counts.items() if count > _count_filled(header)]
+    return max(fuller, key=counts.__getitem__, default=0)
 
 
 def _line_of_units(rows: Sequence[Line]) -> int:
