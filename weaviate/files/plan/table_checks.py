@@ -82,7 +82,7 @@ def _refuse_unnamed(plan: ImportPlan, header: Header) -> None:
 
 
 def _row_of_units(header: Header) -> FileError:
-    """Return the error for a row of units. No option skips that row alone, so `columns` takes the place of the header."""
+    """Return the error for a row of units. No option skips that row alone, so `columns` replaces the header."""
     line = header.units
     as_header = f"If it is the header, pass skip_lines={line - 1}. " if header.rival == line else ""
     return FileError(
