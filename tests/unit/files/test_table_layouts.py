@@ -150,6 +150,7 @@ def test_a_property_a_key_or_an_option_confirms_a_header(stock, content, options
         (",,\n,5,\n", 5, 1),
         (",,\nCounted on Monday,,\n", 5, 1),
         ("Source: our count,,\n", 4, 1),
+        ("Counted,,\n,by Ann,\n", 4, 2),
         ("\nSource: our count\nPage 1\n", 5, 2),
         ("Summe,5,\n,,\nNote: without tax,,\nPage 1,,\n,,\n", 4, 3),
     ],

@@ -160,11 +160,13 @@ def _line_of_units(rows: Sequence[Line]) -> int:
     units = {place: cell for place in range(len(cells)) if (cell := _value_at(cells, place))}
     if not units or any(_FIGURE.match(unit) or unit == "?" for unit in units.values()):
         return 0
-    for place in units:
-        values = [value for _, row in rows[1:] if (value := _value_at(row, place))]
-        if len(values) < 2 or not all(map(_FIGURE.match, values)):
-            return 0
-    return line
+    return line if all(_has_only_figures(rows[1:], place) for place in units) else 0
+
+
+def _has_only_figures(rows: Sequence[Line], place: int) -> bool:
+    """Return True if a column has several numbers or dates, and no other value."""
+    values = [value for _, cells in rows if (value := _value_at(cells, place))]
+    return len(values) > 1 and all(map(_FIGURE.match, values))
 
 
 def _value_at(cells: Sequence[str], place: int) -> str:
@@ -327,7 +329,7 @@ def find_footer(last: Sequence[Line], read_rows: Callable[[], Iterable[Line]]) -
     """Return those of the `last` rows of a table that seem to be a total or notes. `read_rows` reads all rows again."""
     if not last or is_uuid(last[-1][1][0]):  # a row of an export, whatever its texts say
         return ()
-    start = _start_of_notes(last)
+    start = min(_start_of_notes(last), _start_of_scattered_notes(last))
     if start > 2 and _is_total(last[start - 1], last[start - 2], read_rows):
         start -= 1
     return last[start:]
@@ -349,6 +351,21 @@ def _start_of_notes(last: Sequence[Line]) -> int:
         if is_apart or _NOTE.match("".join(cells).strip()):
             start = index
     return start
+
+
+def _start_of_scattered_notes(last: Sequence[Line]) -> int:
+    """Return the index from which the last rows have few cells and no number, if one has words below numbers.
+
+    Otherwise return the number of rows.
+    """
+    start = len(last)
+    width = len(last[0][1])
+    while start and 2 * _count_filled(last[start - 1][1]) <= width and not any(map(_FIGURE.match, last[start - 1][1])):
+        start -= 1
+    for place in {place for _, cells in last[start:] for place in range(len(cells)) if _value_at(cells, place)}:
+        if _has_only_figures(last[:start], place):
+            return start
+    return len(last)
 
 
 def _has_gap(above: Line, below: Line) -> bool:
