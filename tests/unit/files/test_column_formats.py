@@ -150,6 +150,20 @@ def test_a_date_format_must_find_a_year(books, date_format):
         books.load([{"v": "a"}], date_format=date_format)
 
 
+def test_a_date_format_of_only_digits_leaves_shorter_numbers_alone(books):
+    books.load(books.file("a.csv", "day,order\n20240325,100123\n"), date_format="%Y%m%d")
+
+    assert (books.column("day"), books.column("order")) == ([MARCH], [100123])
+
+
+def test_a_date_of_only_digits_fails_if_it_has_lost_one(books):
+    books.create(n="text", v="date")
+
+    result = books.load(column(books, "25032024", "1112024"), date_format="%d%m%Y")
+
+    assert (values(books), len(result.failed)) == ([MARCH], 1)
+
+
 def test_an_empty_list_separator_keeps_each_cell_as_one_item(books):
     books.create(n="text", v="text[]")
 
@@ -205,6 +219,33 @@ def test_the_name_of_a_column_can_show_codes(books):
     books.load(books.file("a.csv", "zip,version\n80202,3.11\n"))
 
     assert books.types() == {"zip": "text", "version": "text"}
+
+
+@pytest.mark.parametrize("form", ["csv", "xlsx"])
+@pytest.mark.parametrize("cell", ["20240325_0001", "2024-03-25_01", "2024-03-25 10-12", "2024-03-25 10:00-12:00"])
+def test_a_code_or_a_span_of_hours_that_starts_with_a_date_stays_a_text(books, form, cell):
+    books.load(written([{"n": "a", "v": cell}], form, books.folder))
+
+    assert values(books) == [cell]
+
+
+def test_conversions_are_no_versions(books):
+    books.load(books.file("a.csv", "Conversions,appVersion\n9.5,3.11\n"))
+
+    assert books.types() == {"conversions": "number", "appVersion": "text"}
+
+
+@pytest.mark.parametrize("sign", ["$", "$ NA"])
+def test_a_currency_sign_without_a_number_keeps_a_new_column_a_text(books, sign):
+    books.load(column(books, "$2.50", sign, "$3.00"))
+
+    assert values(books) == ["$2.50", sign, "$3.00"]
+
+
+def test_a_note_quotes_an_amount_with_its_currency_sign(books, caplog):
+    books.load(written([{"v": 500}, {"v": "$1,000.00"}, {"v": 4}], "xlsx", books.folder))
+
+    assert "line 3 has the text '$1,000.00'" in caplog.text
 
 
 def test_a_late_cell_keeps_a_new_column_a_text(books):

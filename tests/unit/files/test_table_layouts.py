@@ -77,6 +77,45 @@ def test_for_a_new_class_a_wide_title_is_refused_with_the_line_to_skip(books, ab
     assert stored(books) == ROWS
 
 
+@pytest.mark.parametrize("units", [",kg,EUR", ",%,%", "-,,$"])
+@pytest.mark.parametrize("has_class", [False, True])
+def test_a_row_of_units_is_refused_with_the_options_that_skip_it(books, units, has_class):
+    if has_class:
+        books.create(name="text", qty="int", price="number")
+    path = books.file("a.csv", "Stock list\n" + TABLE.replace("\n", f"\n{units}\n", 1))
+    with pytest.raises(ValueError, match=r"^line 3 .* units.*skip_lines=3 .*columns=\['name', 'qty', 'price'\]$"):
+        books.load(path)
+
+    books.load(path, skip_lines=3, columns=["name", "qty", "price"])
+
+    assert stored(books) == ROWS
+
+
+def test_a_row_of_units_is_stored_on_request(books):
+    assert books.load(books.file("a.csv", "name,qty\n,kg\nTea,2\nRice,3\n"), skip_lines=0).stored == 3
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        "name,qty\nSalt,some\nTea,2\nRice,3\n",
+        "qty,price\nNA,NA\n1,2\n3,4\n",
+        "qty,price\n<1,?\n1,2\n3,4\n",
+        "qty,price\nsome,5\n1,2\n3,4\n",
+        "code\nA\n1\n2\n",
+    ],
+)
+def test_a_first_row_that_only_resembles_units_is_stored(books, content):
+    assert books.load(books.file("a.csv", content)).stored == 3
+
+
+def test_below_scattered_titles_the_line_with_the_most_names_is_suggested_as_the_header(books):
+    path = books.file("a.csv", "Stock,,,March\n,Main,shop,\nname,qty,price,unit\nTea,2,1.5,kg\n")
+
+    with pytest.raises(ValueError, match=r"If line 3 is the header.*skip_lines=2$"):
+        books.load(path)
+
+
 def test_a_header_that_names_no_property_needs_to_be_confirmed(stock):
     path = stock.file("a.csv", "color,taste\ngreen,mild\n")
     with pytest.raises(ValueError, match=r"line 1 has color, taste, and names no property of Book.*skip_lines=0$"):
@@ -105,10 +144,14 @@ def test_a_property_a_key_or_an_option_confirms_a_header(stock, content, options
     ("below", "line", "count"),
     [
         ("Total,5,4.0\n", 4, 1),
+        ("Total sales,5,4.0\n", 4, 1),
+        ("Total (2 items),5,\n", 4, 1),
         (",5,4.0\n", 4, 1),
         (",,\n,5,\n", 5, 1),
         (",,\nCounted on Monday,,\n", 5, 1),
         ("Source: our count,,\n", 4, 1),
+        ("Counted,,\n,by Ann,\n", 4, 2),
+        ("\nSource: our count\nPage 1\n", 5, 2),
         ("Summe,5,\n,,\nNote: without tax,,\nPage 1,,\n,,\n", 4, 3),
     ],
 )
@@ -140,6 +183,8 @@ def test_a_footer_is_skipped_wherever_a_chunk_of_rows_ends(stock):
     [
         "name,qty\nTea,2\nRice,3\nTotal,40\n",
         "name,qty\nTea,2\nRice,3\nSalt,5\n",
+        "name,qty\nTea,2\nRice,3\nSumac,5\n",
+        "name,qty\nTea,2\nRice,3\nTotal Recall,4\n",
         "name,qty\nTea,2\nRice,3\n,5\n",
         "name,qty\nTea,2\nRice,3\nSource Code: Part Two,\n",
         "name,qty\n\nTea,2\n\nRice,3\n\nSalt,\n",

@@ -16,7 +16,7 @@ from weaviate._core.uuids import is_uuid
 from weaviate.files.import_report import FileError, Note
 from weaviate.files.values.cell_formats import looks_like_value, read_float, split_amount
 from weaviate.files.values.column_names import is_unnamed, listed_names, name_key, spelling_key
-from weaviate.files.values.conversions import NULLS
+from weaviate.files.values.conversions import NO_VALUES, NULLS
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
@@ -36,8 +36,11 @@ FOOTER_ROWS = 30
 _LONGEST_NAME = 255
 
 _LINE_END = re.compile(r"\r\n?|\n")
+_FIGURE = re.compile(r"\W{0,3}\d")
+"""Matches the start of a number, an amount, a limit such as <1, or a date."""
+
 _TOTAL = re.compile(
-    r"(grand |sub)?(totals?|totale|totaal|sum|summe|gesamt(summe|ergebnis)?|итого|合计|合計):?", re.IGNORECASE
+    r"(grand |sub)?(totals?|totale|totaal|sum|summe|gesamt(summe|ergebnis)?|итого|合计|合計)\b:?", re.IGNORECASE
 )
 _NOTE = re.compile(r"(notes?|sources?|quelle|(generated|exported)( on| at| by)?):|©", re.IGNORECASE)
 
@@ -57,6 +60,10 @@ class Header(NamedTuple):
     """The header as the file has it."""
     rival: int = 0
     """A later line that looks more like the header, or 0."""
+    fullest: int = 0
+    """The first of the later lines with the most names and no number, if it has more than the header, or 0."""
+    units: int = 0
+    """The line below the header if it seems to have the units of the columns, or 0."""
 
 
 def find_header(
@@ -71,7 +78,8 @@ def find_header(
     if not filled:
         return None
     if not is_given and (best := _row_with_properties(filled, properties)):
-        return _header(*filled[best], renamed, [above for above, _ in filled[:best]])
+        header = _header(*filled[best], renamed, [above for above, _ in filled[:best]])
+        return header._replace(units=_line_of_units(filled[best + 1 :]))
     width = Counter(len(cells) for _, cells in filled).most_common(1)[0][0]
     width = max(_used_width(cells) for _, cells in filled if len(cells) == width)
     for line, cells in filled:
@@ -80,7 +88,10 @@ def find_header(
             if not is_given:
                 _refuse_row_of_values(line, cells, renamed, filled)
             header = _header(line, cells, renamed, [above for above, _ in filled if above < line])
-            return header._replace(rival=_rival(cells[:width], [row for row in filled if row[0] > line]))
+            below = [row for row in filled if row[0] > line]
+            return header._replace(
+                rival=_rival(cells[:width], below), fullest=_fullest_names(cells, below), units=_line_of_units(below)
+            )
         if not is_title:
             other, wide = next((line, cells) for line, cells in filled if _used_width(cells) >= width)
             raise FileError(
@@ -129,6 +140,39 @@ def _names_above_numbers(names: Sequence[str], rows: Sequence[Sequence[str]]) ->
         if len(values) > 1 and all(map(looks_like_value, values)):
             found.append(name.strip())
     return found
+
+
+def _fullest_names(header: Sequence[str], below: Sequence[Line]) -> int:
+    """Return the first of the lines with the most cells and no number, if it has more than the header, or else 0."""
+    counts = {line: _count_filled(cells) for line, cells in below[:TITLE_ROWS] if not any(map(_FIGURE.match, cells))}
+    fuller = [line for line, count in counts.items() if count > _count_filled(header)]
+    return max(fuller, key=counts.__getitem__, default=0)
+
+
+def _line_of_units(rows: Sequence[Line]) -> int:
+    """Return the line of the first row if each of its values is a word or a sign above numbers or dates, or else 0.
+
+    So a row with a label or a number of its own is data, and so is one that only says that its values are missing.
+    """
+    if not rows or len(rows[0][1]) < 2:
+        return 0
+    line, cells = rows[0]
+    units = {place: cell for place in range(len(cells)) if (cell := _value_at(cells, place))}
+    if not units or any(_FIGURE.match(unit) or unit == "?" for unit in units.values()):
+        return 0
+    return line if all(_has_only_figures(rows[1:], place) for place in units) else 0
+
+
+def _has_only_figures(rows: Sequence[Line], place: int) -> bool:
+    """Return True if a column has several numbers or dates, and no other value."""
+    values = [value for _, cells in rows if (value := _value_at(cells, place))]
+    return len(values) > 1 and all(map(_FIGURE.match, values))
+
+
+def _value_at(cells: Sequence[str], place: int) -> str:
+    """Return a cell without the spaces around it, or "" if it is absent or stands for no value."""
+    text = cells[place].strip() if place < len(cells) else ""
+    return "" if text.lower() in NO_VALUES else text
 
 
 def without_group_labels(
@@ -285,7 +329,7 @@ def find_footer(last: Sequence[Line], read_rows: Callable[[], Iterable[Line]]) -
     """Return those of the `last` rows of a table that seem to be a total or notes. `read_rows` reads all rows again."""
     if not last or is_uuid(last[-1][1][0]):  # a row of an export, whatever its texts say
         return ()
-    start = _start_of_notes(last)
+    start = min(_start_of_notes(last), _start_of_scattered_notes(last))
     if start > 2 and _is_total(last[start - 1], last[start - 2], read_rows):
         start -= 1
     return last[start:]
@@ -309,6 +353,21 @@ def _start_of_notes(last: Sequence[Line]) -> int:
     return start
 
 
+def _start_of_scattered_notes(last: Sequence[Line]) -> int:
+    """Return the index from which the last rows have few cells and no number, if one has words below numbers.
+
+    Otherwise return the number of rows.
+    """
+    start = len(last)
+    width = len(last[0][1])
+    while start and 2 * _count_filled(last[start - 1][1]) <= width and not any(map(_FIGURE.match, last[start - 1][1])):
+        start -= 1
+    for place in {place for _, cells in last[start:] for place in range(len(cells)) if _value_at(cells, place)}:
+        if _has_only_figures(last[:start], place):
+            return start
+    return len(last)
+
+
 def _has_gap(above: Line, below: Line) -> bool:
     """Return True if an empty line is between two rows. A row of a CSV file can have several lines."""
     line, cells = above
@@ -318,7 +377,7 @@ def _has_gap(above: Line, below: Line) -> bool:
 def _is_total(row: Line, above: Line, read_rows: Callable[[], Iterable[Line]]) -> bool:
     """Return True for a row that is called a total and has a column's sum, or that has no label and only sums."""
     _, cells = row
-    if _is_called_total(cells):
+    if any(_TOTAL.match(cell.strip()) for cell in cells):  # also "Total sales"
         return bool(_columns_with_sums(row, read_rows))
     lacks_label = not cells[0].strip() and bool(above[1][0].strip())
     stands_out = _count_filled(cells) > 1 or _has_gap(above, row)  # one number may be a sum by chance

@@ -50,6 +50,9 @@ _CODE_COLUMN = re.compile(
 )
 """Matches the names of columns that hold codes, such as zip or phone. Their digit strings stay text."""
 
+_VERSION_COLUMN = re.compile(r"(?<!con)version", re.IGNORECASE)
+"""Matches the names of columns in which 3.10 is no number, but not Conversions."""
+
 _SHORTEST_NUMBER = re.compile(r"0|-?[1-9]\d{0,14}|-?(?:0|[1-9]\d{0,8})\.\d{0,5}[1-9]", re.ASCII)
 _UNLIKE_A_LIST = re.compile(r"^[+-]?0,|,0|,\d0$|\.\d{3},")
 _WHOLE_NUMBER = re.compile(r"0|-?[1-9]\d{0,14}", re.ASCII)
@@ -64,6 +67,9 @@ _SHORT_START = re.compile(r"\n\s*\d\d?[/. -]")
 _SHORT_FRACTIONS = (re.compile(r"\.[1-9]\n"), re.compile(r"\.[1-9]0\n"))
 _UNLIKE_A_NUMBER = re.compile(r"[eE]\d|\n\d+(?:(?:\.\d+){3}|(?: \d+)+)\n|[1-9](?:\.?\d){17,}(?<!0)")
 """Finds codes such as 2E10, IP addresses, phone numbers, and more digits than a float holds."""
+
+_UNLIKE_A_DATE = re.compile(r"^[\d-]{8,10}(?:_| \d+(?:-\d+)?$)| \d\d?:\d\d ?-\d\d:\d\d$")
+"""Finds codes such as 20240325_0001, and spans such as 10:00-12:00, whose end would be read as a time zone."""
 
 
 class CellSurvey:
@@ -86,7 +92,7 @@ class CellSurvey:
         self.name = name
         self.is_new = data_type is None
         self.is_int = data_type == "int"
-        self.needs_proof = proves and self.is_new and not (is_sheet or is_key or "version" in name.lower())
+        self.needs_proof = proves and self.is_new and not (is_sheet or is_key or _VERSION_COLUMN.search(name))
         self.null_lines: dict[str, int] = {}
         self.marks: dict[str, Example] = {}
         """The first number with each decimal mark: ".", ",", or "?" for ambiguous."""
@@ -104,6 +110,7 @@ class CellSurvey:
         self._data_type = data_type
         self._is_key = is_key
         self._is_sheet = is_sheet
+        self._proves = proves
         self._date_order: str | None = options.get("date_order")
         self._date_format: str | None = options.get("date_format")
         self._reads_strings = bool(options.get("detect_types") or self.needs_proof) and not _CODE_COLUMN.search(name)
@@ -157,6 +164,7 @@ class CellSurvey:
             if null not in self.null_lines and null in cells:
                 self.null_lines[null] = lines[cells.index(null)]
         are_plain = False
+        written = cells
         if self.is_number:
             text = _joined(cells)
             are_plain = text.count("\n") == len(cells) + 1 and bool(_PLAIN_NUMBERS.fullmatch(text))
@@ -172,7 +180,8 @@ class CellSurvey:
             may_be_numbers = bool(self._number_marks)
             self._narrow(cells, are_plain=are_plain)
             if may_be_numbers and not (self._number_marks or self._is_key or _CODE_COLUMN.search(self.name)):
-                self._stray = _stray_among_numbers(lines, cells, is_sheet=self._is_sheet)
+                line = _line_of_stray(lines, cells, is_sheet=self._is_sheet)
+                self._stray = None if line is None else (line, written[lines.index(line)])
         if self.is_date:
             self._find_date_shapes(lines, cells)
 
@@ -190,7 +199,7 @@ class CellSurvey:
             if MAY_BE_AMOUNT.search(cell):
                 sign, number = split_amount(cell)
                 self.currencies.add(sign)
-            bare.append(number)
+            bare.append(number if _is_filled(number) else cell)  # a sign alone is no missing value
         if len(self.currencies - {""}) > 1:
             self._number_marks.clear()
         return bare
@@ -226,7 +235,7 @@ class CellSurvey:
             return True
         if len(text) > 4 and self._has_given_format(text):
             return True
-        if len(text) < 8 or text.isdigit():
+        if len(text) < 8 or text.isdigit() or (self._proves and _UNLIKE_A_DATE.search(text)):
             return False
         is_month_first = shape_of(text) in {DateShape.MONTH_FIRST, DateShape.MONTH_FIRST_WITH_POINTS}
         try:
@@ -380,15 +389,15 @@ class CellSurvey:
         return Note(f"{text}. To store numbers, correct that cell, or create the class first")
 
 
-def _stray_among_numbers(lines: Sequence[int], cells: Sequence[str], *, is_sheet: bool) -> Example | None:
-    """Return the first cell that is no number, if most are. In a sheet, that may be a number in a text cell."""
+def _line_of_stray(lines: Sequence[int], cells: Sequence[str], *, is_sheet: bool) -> int | None:
+    """Return the line of the first cell that is no number, if most are. In a sheet, a text cell may be that one."""
     filled = [(line, cell) for line, cell in zip(lines, cells, strict=True) if _is_filled(cell)]
     others = [(line, cell) for line, cell in filled if not any(is_number(cell.strip(), mark) for mark in ".,")]
     if 2 * len(others) >= len(filled):
         return None
     if is_sheet and not others:
         others = [(line, cell) for line, cell in filled if not isinstance(cell, TypedCell)]
-    return next(iter(others), None)
+    return others[0][0] if others else None
 
 
 def _joined(cells: Collection[str]) -> str:
