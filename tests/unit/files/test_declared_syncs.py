@@ -236,3 +236,20 @@ def test_detection_leaves_the_sources_of_a_model_texts(tmp_path, is_declared, op
         client.batch.import_objects(path, "Wine", uuid="sku", vector=None if is_declared else embed, **options)
         objects = assert_vectors_fit(client, "Wine", ["name", "year"])
     assert {item["properties"]["price"] for item in objects} == {7.5, 21.5}
+
+
+@pytest.mark.parametrize("key", ["role", "app", "own"])
+def test_a_key_with_few_permissions_gets_its_vectors(key):
+    node = ClusterNode()
+    node.own.ask("POST", "/schema", chunk_class("Note"))
+    node.key = key
+    client = connect(node, Model(), "Note")
+    for _ in range(2):
+        client.batch.import_objects(some_rows(3), "Note", uuid="doc", if_exists="replace")
+    client.data_object.create({"text": "single"}, "Note")
+    with client.batch as batch:
+        batch.add_data_object({"text": "added"}, "Note")
+
+    stored = node.own.objects().values()
+    assert [vector for _, vector in stored] == [vector_of(values["text"]) for values, _ in stored]
+    assert len(stored) == 5
