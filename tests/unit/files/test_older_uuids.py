@@ -76,6 +76,48 @@ def test_a_row_with_a_merged_cell_leaves_the_object_of_a_row_whose_cell_is_empty
     assert places(books) == [("", "Salt"), ("A", "Salt"), ("A", "Tides")]
 
 
+def uuid_of_place(row):
+    return generate_uuid5(f"{row['shelf']}/{row['title']}")
+
+
+def padded(books, *shelves):
+    """Return a sheet with a book on each shelf, whose number is shown with five digits."""
+    book = openpyxl.Workbook()
+    book.active.append(["shelf", "title"])
+    for shelf in shelves:
+        book.active.append([shelf, "Salt"])
+        book.active.cell(book.active.max_row, 1).number_format = "00000"
+    book.save(books.folder / "a.xlsx")
+    return books.folder / "a.xlsx"
+
+
+@pytest.mark.parametrize("shelf", ["", "501"], ids=["merged", "padded"])
+def test_a_row_that_a_function_gave_another_uuid_is_refused_until_its_object_is_deleted(books, shelf):
+    books.create(shelf="text", title="text")
+    row = {"shelf": shelf or None, "title": "Salt"}
+    uuid = books.client.data_object.create(row, "Book", uuid_of_place(row))
+    sheet = padded(books, 7, 501) if shelf else merged(books, ["A", "Tides", "Salt"])
+
+    with pytest.raises(ValueError, match=f"line 3 would be stored twice: the object {uuid}"):
+        books.load(sheet, uuid=uuid_of_place)
+    assert books.objects().keys() == {uuid}
+
+    books.client.data_object.delete(uuid, "Book")
+    for _ in range(2):
+        books.load(sheet, uuid=uuid_of_place)
+        assert len(books.objects()) == 2
+
+
+def test_a_function_gives_new_rows_with_merged_cells_their_uuids_in_one_call_each(books):
+    books.load(merged(books, [None, "Salt"]), uuid=uuid_of_place)
+    uuids = [*books.objects(), *(str(uuid4()) for _ in range(2))]
+    left = iter(uuids)
+
+    books.load(merged(books, [None, "Salt"], ["A", "Tides", "Salt"]), uuid=lambda _: next(left))
+
+    assert books.objects().keys() == set(uuids)
+
+
 @pytest.mark.parametrize("was_imported", [False, True])
 @pytest.mark.parametrize("container", [list, iter, pd.DataFrame])
 def test_a_column_that_is_listed_by_its_property_is_part_of_the_content(books, container, was_imported):
