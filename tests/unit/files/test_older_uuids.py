@@ -32,10 +32,10 @@ def store(books, content):
     return books.client.data_object.create(content, "Book", uuid)
 
 
-def merged(books, *groups):
+def merged(books, *groups, heading="shelf"):
     """Return a sheet with a shelf and its titles for each group. The cells of a shelf are merged."""
     book = openpyxl.Workbook()
-    book.active.append(["shelf", "title"])
+    book.active.append([heading, "title"])
     for shelf, *titles in groups:
         first = book.active.max_row + 1
         for title in titles:
@@ -116,6 +116,23 @@ def test_a_function_gives_new_rows_with_merged_cells_their_uuids_in_one_call_eac
     books.load(merged(books, [None, "Salt"], ["A", "Tides", "Salt"]), uuid=lambda _: next(left))
 
     assert books.objects().keys() == set(uuids)
+
+
+def test_rows_that_share_a_merged_id_are_stored_once_each(books):
+    for _ in range(2):
+        books.load(merged(books, ["A", "Tides", "Salt"], heading="id"))
+
+        assert books.column("title") == ["Salt", "Tides"]
+
+
+def test_a_row_with_a_merged_id_is_refused_if_it_is_stored_without_one(books):
+    books.create(sourceId="text", title="text")
+    uuid = books.client.data_object.create({"title": "Salt"}, "Book")
+
+    with pytest.raises(ValueError, match=f"line 3 would be stored twice: the object {uuid}"):
+        books.load(merged(books, ["A", "Tides", "Salt"], heading="id"))
+
+    assert books.column("title") == ["Salt"]
 
 
 @pytest.mark.parametrize("was_imported", [False, True])

@@ -1,7 +1,8 @@
-"""Refuses the rows of a sheet that the class already has, under uuids that a function derived from their saved cells.
+"""Refuses the rows of a sheet that the class already has, under uuids that can't be derived from them any more.
 
 Version 0.23.0 gave the function of `uuid=` a padded number without its zeros, and a merged cell as empty. It can't be
-called again with such a row, because it may count its calls. So these objects are recognized by their values.
+called again with such a row, because it may count its calls. A row with a merged `id` got a random uuid. So these
+objects are recognized by their values.
 
 Limits: only the first 10,000 objects are compared, and earlier rows may have been sent before one of them is met.
 """
@@ -43,9 +44,10 @@ _Index: TypeAlias = "dict[tuple[object, ...], list[JsonObject]]"
 
 
 def may_have_former_rows(read: ReadPart) -> bool:
-    """Return True if a function gave the uuids of these rows, which come from a sheet, and the class exists."""
-    plan = read.destination.plan
-    return plan.source.is_sheet and callable(plan.request.uuid) and read.destination.may_have_objects
+    """Return True for rows of a sheet whose uuids come from a function or a plain `id`, if the class exists."""
+    destination = read.destination
+    has_other_uuids = callable(destination.plan.request.uuid) or destination.renumbers
+    return destination.plan.source.is_sheet and has_other_uuids and destination.may_have_objects
 
 
 class FormerRows:
@@ -104,11 +106,14 @@ def _shown_cells(row: object) -> dict[str, ShownCell]:
 
 
 def _former_rows(read: ReadPart) -> Iterator[tuple[int, str, JsonObject]]:
-    """Yield the position, the uuid and the former values of each valid row that has a padded or a merged cell."""
+    """Yield the position, the uuid and the former values of each valid row whose uuid a shown cell may change."""
     places = read.destination.reader.properties
+    key = read.destination.plan.names.uuid if read.destination.renumbers else None
     for position, (values, uuid, _) in enumerate(read.entries):
         cells = _shown_cells(read.part.rows[position])
         if not cells or isinstance(values, Exception):
+            continue
+        if key and (key not in cells or cells[key].saved):  # an `id` of its own leads to the row's object
             continue
         saved = {place: cell.saved for name, cell in cells.items() if (place := places.get(name))}
         former = omit(values, *(place for place, text in saved.items() if not text))

@@ -191,7 +191,8 @@ def key_reader(plan: ImportPlan, column: str, kind: type, property_name: str | N
     read = _uuid_reader(plan, column)
     if kind is int:
         return read
-    if issubclass(kind, ShownCell):  # rows that share a merged key must not replace each other
+    numbers_repeats = plan.derives_uuids and plan.request.uuid is None
+    if issubclass(kind, ShownCell) and not numbers_repeats:  # rows that share a merged key must not replace each other
         return lambda cell: read(cell) if cell.saved else None
     known = plan.properties.get(property_name or "")
     nulls = {DATABASE_NULL.lower()} if plan.drops_database_null else set[str]()
