@@ -111,6 +111,19 @@ def test_a_vector_that_can_not_be_sent_stores_no_text(write):
         assert list(client.data_object.iterate("Chunk")) == []
 
 
+@pytest.mark.parametrize("write", [create, add_in_block, load, upsert])
+def test_the_function_may_change_its_list_of_texts(write):
+    def with_prefix(texts):
+        texts[:] = [f"passage: {text}" for text in texts]
+        return Model()(texts)
+
+    with weaviate.Client(":memory:", embed={"Chunk": Embed(with_prefix, "text")}) as client:
+        client.schema.create_class(chunk_class())
+        write(client)
+        write(client)
+        assert assert_vectors_fit(client, "Chunk", prefix="passage: ")
+
+
 def test_a_source_may_have_its_python_name(library):
     with weaviate.Client(":memory:", embed={library.Chunk: Embed(MODEL, "first_line")}) as client:
         client.data_object.create(library.Chunk(first_line="tides"))

@@ -123,7 +123,7 @@ def _name_of(text: Any) -> str | None:
 
 def _call(embed: Embed, texts: list[str]) -> object:
     """Call the embedding function. A generator does its work while it is read, so it is read in the same thread."""
-    result: Any = embed.function(texts)
+    result: Any = embed.function(list(texts))  # a copy, because the function may change its list
     return list(result) if hasattr(result, "__next__") else result
 
 
