@@ -6,6 +6,7 @@ import pytest
 
 from tests.support.declared_models import ProviderDownError, assert_vectors_fit
 from weaviate.exceptions import BatchError
+from weaviate.util import key_uuid
 
 TITLES = ["report.md", "Report.md", "old/report.md"]  # the property `title` is split into words
 
@@ -93,6 +94,28 @@ def test_an_object_that_another_program_adds_or_moves_meanwhile_stays(filled, ch
 
     assert filled.sync(source(), chunk.title == "report.md").deleted == 1
     assert filled.keys() == KEYS - {"report.md#2"} | {"upload"}
+
+
+def test_a_pattern_is_judged_by_the_property_at_the_end_of_its_path(filled, class_name):
+    client = filled.client
+    client.schema.property.create(class_name, {"name": "source", "dataType": [class_name]})
+
+    def notes(title, length):
+        source = [{"beacon": f"weaviate://localhost/{class_name}/{key_uuid(class_name, f'{title}#0')}"}]
+        return [{"doc": f"note {number} on {title}", "text": "note", "source": source} for number in range(length)]
+
+    def sync(source, path, pattern):
+        scope = {"path": path, "operator": "Like", "valueText": pattern}
+        return client.batch.import_objects(source, class_name, uuid="doc", delete_missing=scope).deleted
+
+    client.batch.import_objects(notes("report.md", 2) + notes("old/report.md", 2), class_name, uuid="doc")
+    with pytest.raises(ValueError, match="may match single words"):
+        sync(notes("report.md", 1), ["source", class_name, "title"], "report*")
+    assert sync(notes("report.md", 1), ["source", class_name, "doc"], "report*") == 1
+    assert filled.keys() - KEYS == {"note 0 on report.md", "note 0 on old/report.md", "note 1 on old/report.md"}
+
+    assert sync(EVERYTHING, ["id"], "*") == 3
+    assert filled.keys() == KEYS
 
 
 def test_equal_contents_may_repeat(filled):

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import count_text
-from weaviate._core.definitions import properties_by_name
-from weaviate._query.conditions import by_uuids, conditions, listed
+from weaviate._query.conditions import by_uuids
+from weaviate._query.exact_texts import compared_clauses, owner_of, text_conditions
 from weaviate._server.catalog import look_up_class
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._server.patience import Patience
@@ -49,7 +49,7 @@ class MissingObjects:
         found = yield from look_up_class(self._name)
         if not found.may_exist:
             return
-        _refuse_patterns_of_words(self._where, found.definition or {})
+        yield from _refuse_patterns_of_words(self._where, self._name, found.definition or {})
         try:
             self._listed = yield from self._list()
         except WeaviateBaseError as error:
@@ -136,13 +136,15 @@ def _filter_of(scope: Any) -> JsonObject | None:
     return None
 
 
-def _refuse_patterns_of_words(where: JsonObject | None, definition: JsonObject) -> None:
+def _refuse_patterns_of_words(where: JsonObject | None, class_name: str, definition: JsonObject) -> Flow[None]:
     """Raise for `Like` on a text that is split into words, where "report*" also matches "old/report.pdf"."""
-    for clause in conditions(where):
-        path = listed(clause["path"])
-        tokenization = properties_by_name(definition).get(path[0], {}).get("tokenization")
-        if clause["operator"] == "Like" and tokenization != "field":
+    patterns = compared_clauses(where, {"Like"})
+    classes = {class_name: definition}
+    for name in sorted({owner_of(clause, class_name) for clause in patterns} - classes.keys()):
+        classes[name] = (yield from look_up_class(name)).definition or {}
+    for text in text_conditions(patterns, class_name, classes):
+        if text.is_split:
             raise ValueError(
-                f"delete_missing can't use Like on {'.'.join(path)}, because it may match single words: use == or "
-                'contains_any, or a property with the tokenization "field"'
+                f"delete_missing can't use Like on {'.'.join(text.path)}, because it may match single words: use == "
+                'or contains_any, or a property with the tokenization "field"'
             )
