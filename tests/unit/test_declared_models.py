@@ -11,7 +11,7 @@ from tests.support.stand_ins import URL, ScriptedLocalMode
 from tests.support.tools import generated_module, run_python
 from weaviate import Config, Embed
 from weaviate.classes import with_class_name
-from weaviate.exceptions import BatchError
+from weaviate.exceptions import BatchError, QueryValueError
 
 MODEL = Model()
 PAIR = chunk_class(vectorConfig={"head": OWN, "body": OWN})
@@ -141,6 +141,18 @@ def test_a_declaration_follows_with_class_name_unless_that_name_has_its_own(libr
         assert_vectors_fit(client, "Project", ["text"])
         assert_vectors_fit(client, "Special", ["title"])
         assert client.query.get(project).with_near_text("tides", distance=0.01).first().title == "Sea"
+
+
+@pytest.mark.parametrize("search", ["with_hybrid", "with_near_text"])
+def test_a_search_of_a_vector_that_nothing_embeds_is_sent_to_the_declared_one(search):
+    with weaviate.Client(":memory:", embed={"Chunk": {"large": Embed(Model(), "text")}}) as client:
+        client.schema.create_class(chunk_class())
+        client.schema.update_config("Chunk", {"vectorConfig": {"large": OWN}})
+        create(client)
+        with pytest.raises(QueryValueError, match=r"no model for the vector of Chunk.*\['large'\] as target="):
+            getattr(client.query.get("Chunk", ["text"]), search)("tides").do()
+
+        assert rows(getattr(client.query.get("Chunk", ["text"]), search)("tides", target="large"))
 
 
 def test_a_declaration_follows_aliases():

@@ -6,13 +6,15 @@ from functools import partial
 from inspect import iscoroutine
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import UNNAMED, omit, section, vectors_by_name
+from weaviate._core.definitions import UNNAMED, module_of, omit, section, vector_title, vectors_by_name
 from weaviate._query.conditions import listed
 from weaviate._server.declared_vectors import NO_VECTOR
 from weaviate.connect.flow import Call
 from weaviate.exceptions import QueryValueError
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from weaviate._query.class_request import ClassRequest
     from weaviate._query.staged_query import StagedQuery
     from weaviate._server.declared_vectors import Declarations, DeclaredClass, DeclaredVector
@@ -61,7 +63,20 @@ def _targets(declared: DeclaredClass, search: JsonObject) -> dict[str, DeclaredV
         raise QueryValueError(
             f"embed has only {sorted(found)} of the targets {names}: pass vectors to with_near_vectors"
         )
+    if not found:
+        _refuse_targets_without_model(declared, names)
     return found
+
+
+def _refuse_targets_without_model(declared: DeclaredClass, names: Iterable[str]) -> None:
+    """Raise if the server can't embed the text either. Its error would advise a module, and not the declared vector."""
+    known = vectors_by_name(declared.definition or {})
+    for name in names:
+        if declared.vectors and name in known and module_of(known[name]) == "none":
+            raise QueryValueError(
+                f"embed has no model for {vector_title(name)} of {declared.name}: declare one, or pass one of "
+                f"{sorted(vector.name for vector in declared.vectors)} as target="
+            )
 
 
 def _near(request: ClassRequest, vectors: dict[str, DeclaredVector]) -> Flow[ClassRequest]:
