@@ -76,6 +76,12 @@ def test_a_value_that_identifies_nothing_is_no_part(part):
         key_uuid("Chunk", "a.md", part)
 
 
+@pytest.mark.parametrize("key", [None, " ", float("nan"), pd.NaT])
+def test_a_blank_single_key_has_no_uuid_as_in_an_import(key):
+    with pytest.raises(ValueError, match="a key must not be blank"):
+        key_uuid("Chunk", key)
+
+
 def test_no_separator_makes_two_keys_equal():
     pairs = [("a/b", "c"), ("a", "b/c"), ("ab", "c"), ("a", "bc"), ("c", "ab"), ('a", "b', "c"), ("a", 'b", "c')]
     assert len({key_uuid("Chunk", *pair) for pair in pairs}) == len(pairs)
