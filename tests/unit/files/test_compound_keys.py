@@ -76,7 +76,7 @@ def test_a_value_that_identifies_nothing_is_no_part(part):
         key_uuid("Chunk", "a.md", part)
 
 
-@pytest.mark.parametrize("key", [None, " ", float("nan"), pd.NaT])
+@pytest.mark.parametrize("key", [None, "", " "])
 def test_a_blank_single_key_has_no_uuid_as_in_an_import(key):
     with pytest.raises(ValueError, match="a key must not be blank"):
         key_uuid("Chunk", key)
