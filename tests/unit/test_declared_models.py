@@ -11,7 +11,7 @@ from tests.support.stand_ins import URL, ScriptedLocalMode
 from tests.support.tools import generated_module, run_python
 from weaviate import Config, Embed
 from weaviate.classes import with_class_name
-from weaviate.exceptions import BatchError
+from weaviate.exceptions import BatchError, QueryValueError
 
 MODEL = Model()
 PAIR = chunk_class(vectorConfig={"head": OWN, "body": OWN})
@@ -111,6 +111,19 @@ def test_a_vector_that_can_not_be_sent_stores_no_text(write):
         assert list(client.data_object.iterate("Chunk")) == []
 
 
+@pytest.mark.parametrize("write", [create, add_in_block, load, upsert])
+def test_the_function_may_change_its_list_of_texts(write):
+    def with_prefix(texts):
+        texts[:] = [f"passage: {text}" for text in texts]
+        return Model()(texts)
+
+    with weaviate.Client(":memory:", embed={"Chunk": Embed(with_prefix, "text")}) as client:
+        client.schema.create_class(chunk_class())
+        write(client)
+        write(client)
+        assert assert_vectors_fit(client, "Chunk", prefix="passage: ")
+
+
 def test_a_source_may_have_its_python_name(library):
     with weaviate.Client(":memory:", embed={library.Chunk: Embed(MODEL, "first_line")}) as client:
         client.data_object.create(library.Chunk(first_line="tides"))
@@ -128,6 +141,18 @@ def test_a_declaration_follows_with_class_name_unless_that_name_has_its_own(libr
         assert_vectors_fit(client, "Project", ["text"])
         assert_vectors_fit(client, "Special", ["title"])
         assert client.query.get(project).with_near_text("tides", distance=0.01).first().title == "Sea"
+
+
+@pytest.mark.parametrize("search", ["with_hybrid", "with_near_text"])
+def test_a_search_of_a_vector_that_nothing_embeds_is_sent_to_the_declared_one(search):
+    with weaviate.Client(":memory:", embed={"Chunk": {"large": Embed(Model(), "text")}}) as client:
+        client.schema.create_class(chunk_class())
+        client.schema.update_config("Chunk", {"vectorConfig": {"large": OWN}})
+        create(client)
+        with pytest.raises(QueryValueError, match=r"no model for the vector of Chunk.*\['large'\] as target="):
+            getattr(client.query.get("Chunk", ["text"]), search)("tides").do()
+
+        assert rows(getattr(client.query.get("Chunk", ["text"]), search)("tides", target="large"))
 
 
 def test_a_declaration_follows_aliases():
