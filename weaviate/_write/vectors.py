@@ -8,6 +8,7 @@ from weaviate._core.arguments import has_rows, is_single_row, property_name_of
 from weaviate._core.definitions import (
     MULTI_VECTORIZERS,
     UNNAMED,
+    base_type_of,
     is_multi_vector,
     module_of,
     section,
@@ -19,11 +20,14 @@ from weaviate._core.uuids import is_blank
 from weaviate._write import marks
 from weaviate._write.vector_rules import VectorRules, indexed_vectors
 from weaviate._write.write import ALL, PATCHES, UNREADABLE, Refusal, Rule
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from weaviate._write.write import Target, Write
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
+
+_MAY_EMPTY = marks.NONE | marks.BLANK | marks.EMPTY
 
 
 def _refuse_rows(target: Target, write: Write) -> Flow[None]:
@@ -125,14 +129,45 @@ EMPTIED_VECTOR = Rule("stale-vector", PATCHES, marks.BLANK | marks.EMPTY, _refus
 def _refuse_kept_embedding(target: Target, write: Write) -> Flow[None]:
     """Only an `Embed` tells what an own vector is made of. A blank text gets no vector, so the old one would stay."""
     for name, sources in (target.embedded or {}).items():
-        source = next((each for each in sources if each in write.values), None)
-        if source and all(is_blank(write.values.get(each)) for each in sources) and name not in write.vectors:
-            stored = vectors_of((yield from target.stored(write)) or {})
-            if name in stored or (name == UNNAMED and len(stored) == 1):
-                raise Refusal(
-                    f"this row leaves {target.class_name}.{source} without a text, but searches would still find the "
-                    "object by its old one. To remove the vector too, replace the object with batch.import_objects"
-                )
+        if name in write.vectors:
+            continue
+        if sources:
+            is_blanked = all(is_blank(write.values.get(each)) for each in sources)
+            source = next((each for each in sources if is_blanked and each in write.values), None)
+        else:  # a function may have read any text
+            source = yield from _emptied_text(target, write)
+        stored = vectors_of((yield from target.stored(write)) or {}) if source else {}
+        if name in stored or (name == UNNAMED and len(stored) == 1):
+            ways = "batch.import_objects"
+            if not sources:
+                ways += ". If the vector is made of another property, give Embed that in place of a function"
+            raise Refusal(
+                f"this row leaves {target.class_name}.{source} without a text, but searches would still find the "
+                f"object by its old one. To remove the vector too, replace the object with {ways}"
+            )
 
 
-KEPT_EMBEDDING = Rule("stale-vector", {"bulk patch"}, marks.NONE | marks.BLANK, _refuse_kept_embedding)
+def _emptied_text(target: Target, write: Write) -> Flow[str | None]:
+    """Return a property in which a patch empties or removes a stored text, or None if there is none."""
+    for name, value in write.values.items():
+        if not marks.marks_of_values([value]) & _MAY_EMPTY:
+            continue
+        item = yield from target.property_of(name)
+        if item and base_type_of(item) not in {"text", "string", "object"}:  # JSON has dates and uuids as strings
+            continue
+        stored = section((yield from target.stored(write)), "properties")
+        if _count_texts(marks.plain(value)) < _count_texts(stored.get(property_name_of(name))):
+            return name
+    return None
+
+
+def _count_texts(value: object) -> int:
+    """Return the number of texts in a JSON value that are not blank."""
+    if is_object(value):
+        return sum(map(_count_texts, value.values()))
+    if is_list(value):
+        return sum(map(_count_texts, value))
+    return int(isinstance(value, str) and not is_blank(value))
+
+
+KEPT_EMBEDDING = Rule("stale-vector", {"bulk patch"}, _MAY_EMPTY, _refuse_kept_embedding)

@@ -122,7 +122,7 @@ class Target:
     gets_vectors_later: bool = False
     """True in an import that names or drops vectors. The rules then add none: `Embed` runs after them."""
     embedded: Mapping[str, Collection[str]] | None = None
-    """The properties that an `Embed` of the call reads, by the name of its vector."""
+    """The properties that an `Embed` of the call reads, by the name of its vector. A function names none."""
 
     @property
     def has_server_faults(self) -> bool:

@@ -103,10 +103,6 @@ class Case:
         }
         return {"uuid": "key", "tenant": self.tenant} | of_call.get(self.call, {}) | of_option.get(self.option, {})
 
-    def hides_property(self, name):
-        """Return True if `Embed` reads this property through a function or a renamed column."""
-        return self.text_as == "function" or (self.text_as == "column" and self._column_of(name) != name)
-
     def text_argument(self, vector, model):
         """Return the argument `text` of a vector's `Embed`."""
         column = self._column_of(TEXT_OF[vector])

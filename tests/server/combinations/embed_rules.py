@@ -26,8 +26,6 @@ class Expected:
     * `objects`: the stored values, by key.
     * `failed`, `skipped`: the indexes of these rows.
     * `unpaid`: the texts that the provider must not get.
-    * `emptied`: the key and the property of each text that an update empties. Its old vector stays.
-    * `seems_emptied`: True if a row without a text empties another property, which the text might have come from.
     """
 
     def __init__(self, case, before):
@@ -36,8 +34,6 @@ class Expected:
         self.failed = []
         self.skipped = []
         self.unpaid = set()
-        self.emptied = set()
-        self.seems_emptied = False
         for index, row in enumerate(case.rows):
             self._add(index, row, exists=row["key"] in before)
 
@@ -60,21 +56,21 @@ class Expected:
             self.objects[row["key"]] = row
 
     def _leaves_stale_vector(self, row):
-        """Return True if a row empties a text that has a vector, and the update can tell which property that is."""
+        """Return True if a row has no text for a stored vector, and empties a text that the vector may come from."""
         stored = self.objects.get(row["key"], {})
-        names = [TEXT_OF[name] for name in self.case.vectors if not self.case.hides_property(TEXT_OF[name])]
-        emptied = [name for name in names if not (has_text(row[name]) or self._is_empty_cell(row[name]))]
-        return any(has_text(stored.get(name)) for name in emptied)
+        emptied = {
+            name
+            for name in row.keys() & TEXT_OF.values()
+            if has_text(stored.get(name)) and not (has_text(row[name]) or self._is_empty_cell(row[name]))
+        }
+        sources = {TEXT_OF[name] for name in self.case.vectors}
+        kept = {name for name in sources if has_text(stored.get(name)) and not has_text(row[name])}
+        return bool(kept and emptied) if self.case.text_as == "function" else bool(kept & emptied)
 
     def _update(self, row):
         key = row["key"]
         changes = {name: value for name, value in row.items() if not self._is_empty_cell(value)}
         self.objects[key] = self.objects.get(key, {}) | changes
-        embedded = {TEXT_OF[name] for name in self.case.vectors}
-        self.emptied |= {(key, name) for name in embedded & changes.keys() if not has_text(changes[name])}
-        empties_any = any(not has_text(changes[name]) for name in changes.keys() & TEXT_OF.values())
-        if empties_any and any(map(self.case.hides_property, embedded - changes.keys())):
-            self.seems_emptied = True
 
     def _is_empty_cell(self, value):
         container = self.case.container

@@ -55,7 +55,6 @@ class Job:
         self.bench = bench
         self.case = case
         self.stored = case.before
-        self.has_warned = False
 
     def prepare(self):
         case, admin = self.case, self.bench.admin
@@ -71,16 +70,15 @@ class Job:
     def run(self, provider):
         """Run the job once, and check it."""
         expected = Expected(self.case, self.stored)
-        with messages() as said:
+        with messages():
             result = self._result(provider)
-        self.has_warned |= any("without a text to embed" in text for text in said.warned)
         objects = self._read_objects()
         self.stored = {each.values["key"]: each.values for each in objects}
 
         check("duplicate objects", len(objects) - len(self.stored), 0)
         check("texts that were embedded twice", len(provider.paid) - len(set(provider.paid)), 0)
         check("embedded texts of invalid or skipped rows", expected.unpaid.intersection(provider.paid), set())
-        self._check_vectors(objects, expected)
+        self._check_vectors(objects)
         self._check_counts(result)
         if not provider.has_failed:
             self._check_complete(result, expected)
@@ -121,17 +119,13 @@ class Job:
         items = admin.data_object.iterate(case.class_name, include=["vector"], tenant=case.tenant)
         return [stored for _, stored in map(plain, items)]
 
-    def _check_vectors(self, objects, expected):
-        may_warn = expected.emptied or expected.seems_emptied
-        assert may_warn or not self.has_warned, "a needless warning about an emptied text"
+    def _check_vectors(self, objects):
         for values, vectors in objects:
             for name in self.case.vectors:
                 text = values.get(TEXT_OF[name])
-                may_be_stale = self.has_warned and (values["key"], TEXT_OF[name]) in expected.emptied
-                if has_text(text):
-                    check(f"vector {name!r} of {values}", vectors.get(name), vector_of(name, text))
-                elif not may_be_stale:
-                    check(f"vector {name!r} of {values}", vectors.get(name), None)
+                check(
+                    f"vector {name!r} of {values}", vectors.get(name), vector_of(name, text) if has_text(text) else None
+                )
 
     def _check_counts(self, result):
         """Check that each row that was read is counted once, and is stored unless it has failed."""
