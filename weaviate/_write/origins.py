@@ -7,11 +7,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate._core.arguments import target_of
+from weaviate._core.arguments import DEFAULT_VECTOR, target_of
 from weaviate._core.definitions import UNNAMED, dropped_vectors, module_of, omit, section, vectors_by_name
-from weaviate._core.objects import vector_argument, vectors_of
+from weaviate._core.objects import vector_argument, vectors_of, with_default_vector
+from weaviate._server.catalog import Catalog
 from weaviate._write import marks
-from weaviate._write.write import PATCHES, UNREADABLE, WHOLE, Refusal, Rule
+from weaviate._write.write import PATCHES, UNREADABLE, WHOLE, Refusal, Rule, declared
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -101,34 +102,74 @@ def _keep_own_vectors(target: Target, write: Write) -> Flow[None]:
     may_be_read = target.kind == "replace" and hasattr(type(write.given), "model_dump")  # a result of `into`
     if target.gets_vectors_later or not (is_read or may_be_read):
         return
-    definition = yield from target.definition()
-    known = omit(vectors_by_name(definition) or {UNNAMED: {}}, *dropped_vectors(definition))
-    lacking = write.lacks([name for name, each in known.items() if module_of(each) == "none"], definition)
-    embeds: Declarations | None = target.connection.embeds
-    if embeds and (declared := (yield from embeds.find(target.connection, target.class_name, target.model))):
-        # These are computed from the texts that are written. A vector that was read may be that of a former text.
-        lacking = [name for name in lacking if not any(name in vector.names for vector in declared.vectors)]
-    if not lacking:
-        return
+    lacking = yield from _lacking_own_vectors(target, write)
     vectors = read_vectors(_typed(write)) if is_read else {}
     is_original = is_read and _is_original(target, write)
     if _needs_stored_vectors(target, is_original=is_original, has_all=vectors.keys() >= {*lacking}):
         stored = yield from target.stored(write)
-        if stored is UNREADABLE and is_original and not vectors:
+        if stored is UNREADABLE and is_original and lacking and not vectors:
             raise Refusal(
                 f"this key may not read the vectors of {target.class_name}, so the write could erase them. "
                 "Pass vector=, or vector=[] for none"
             )
         if is_read or not _changes_text(write, stored):
-            vectors = vectors | vectors_of(stored or {})
+            vectors = vectors | vectors_of(with_default_vector(stored or {}))
+    if (is_original or not is_read) and (yield from _learn_of_new_vectors(target, write, vectors)):
+        lacking = yield from _lacking_own_vectors(target, write)
     if kept := {name: vectors[name] for name in lacking if name in vectors}:
         write.vector = vector_argument(kept | write.vectors)
 
 
-def _needs_stored_vectors(target: Target, *, is_original: bool, has_all: bool) -> bool:
-    """Return True if a write must look at the stored object. `has_all` says that it was read with its own vectors.
+def _definition(target: Target, write: Write) -> Flow[JsonObject]:
+    """Return the class. If it is hidden, and the call has only its name, that of the typed object stands in for it."""
+    definition = yield from target.definition()
+    if not definition and write.marks & marks.READ and (yield from target.look_up()).may_exist:
+        return declared(type(_typed(write)))
+    return definition
 
-    A replacement of the original always looks, because the stored vectors may be newer than those that were read.
+
+def _lacking_own_vectors(target: Target, write: Write) -> Flow[list[str]]:
+    """Return the vectors of the class that the write does not give, and that no model computes."""
+    definition = yield from _definition(target, write)
+    known = omit(vectors_by_name(definition) or {UNNAMED: {}}, *dropped_vectors(definition))
+    lacking = write.lacks([name for name, each in known.items() if module_of(each) == "none"], definition)
+    embeds: Declarations | None = target.connection.embeds
+    if embeds and (found := (yield from embeds.find(target.connection, target.class_name, target.model))):
+        # These are computed from the texts that are written. A vector that was read may be that of a former text.
+        return [name for name in lacking if not any(name in vector.names for vector in found.vectors)]
+    return lacking
+
+
+def _learn_of_new_vectors(target: Target, write: Write, vectors: JsonObject) -> Flow[bool]:
+    """Read the class again if the replaced object has `vectors` that it lacks. Return True if it was read.
+
+    Only the class tells whether a vectorizer computes such a vector. So a key that may not read it gets a refusal.
+    """
+    named = vectors.keys() - {UNNAMED, DEFAULT_VECTOR} - write.vectors.keys()
+    unknown = sorted(named - vectors_by_name((yield from _definition(target, write))).keys()) if named else []
+    if not unknown:
+        return False
+    found = yield from target.look_up()
+    if found.definition is None and found.may_exist:
+        raise Refusal(
+            f"the module of {target.class_name} lacks its vector {unknown[0]}, so this write could erase that. "
+            f'Generate the module again, or pass vector={{"{unknown[0]}": ...}}, with [] for none'
+        )
+    catalog = Catalog.of(target.connection)
+    key = "asked for vectors", target.class_name, *unknown
+    if catalog.recall(key).is_current:  # the objects come from another server, or from a former class
+        return False
+    target.forget_class()
+    yield from target.look_up()
+    catalog.keep(key, value=True)
+    return True
+
+
+def _needs_stored_vectors(target: Target, *, is_original: bool, has_all: bool) -> bool:
+    """Return True if a write must look at the stored object. `has_all` says that it lacks no own vector.
+
+    A replacement of the original always looks, because the stored vectors may be newer than those that were read, and
+    than the class as the client knows it.
     """
     if target.kind == "replace":
         return is_original or not has_all
