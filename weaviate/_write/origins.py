@@ -28,11 +28,13 @@ def _typed(write: Write) -> Model:
     return cast("Model", write.given)
 
 
-def _is_original(target: Target, write: Write) -> bool:
+def is_written_back(target: Target, write: Write) -> bool:
     """Return True if a typed object is written to the place that it was read from."""
+    if write.uuid is None or not write.marks & marks.READ:
+        return False
     from weaviate.classes.record_writes import stands_for
 
-    return write.uuid is not None and stands_for(_typed(write), (target.tenant, write.uuid))
+    return stands_for(_typed(write), (target.tenant, write.uuid))
 
 
 def _parts(item: Any, path: str = "", *, is_stored: bool = False) -> set[str]:
@@ -69,7 +71,7 @@ def _lost_parts(typed: Model, name: str, stored: Any) -> list[str]:
 
 def _refuse_unread_values(target: Target, write: Write) -> Flow[None]:
     """A whole write lacks the values that the object's module lacks, and those that its query did not select."""
-    if target.kind == "create" or not _is_original(target, write):  # a copy erases nothing of the original
+    if target.kind == "create" or not is_written_back(target, write):  # a copy erases nothing of the original
         return
     typed = _typed(write)
     kind = type(typed).__name__
@@ -104,7 +106,7 @@ def _keep_own_vectors(target: Target, write: Write) -> Flow[None]:
         return
     lacking = yield from _lacking_own_vectors(target, write)
     vectors = read_vectors(_typed(write)) if is_read else {}
-    is_original = is_read and _is_original(target, write)
+    is_original = is_written_back(target, write)
     if _needs_stored_vectors(target, is_original=is_original, has_all=vectors.keys() >= {*lacking}):
         stored = yield from target.stored(write)
         if stored is UNREADABLE and is_original and lacking and not vectors:

@@ -18,6 +18,7 @@ from weaviate._core.server_faults import BLANK_TEXT_IN_FILTERS, harmed_by_blank_
 from weaviate._core.time_to_live import TimeToLive
 from weaviate._core.tokenization import has_blank_text
 from weaviate._write import marks
+from weaviate._write.origins import is_written_back
 from weaviate._write.write import ALL, PATCHES, Refusal, Rule
 from weaviate.connect.floats import json_number
 from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
@@ -33,8 +34,12 @@ _FIRST_WITH_BLOCKMAX = (1, 30)
 
 
 def _is_stored(target: Target, write: Write, name: str) -> Flow[bool]:
-    """Return True if a replacement or patch gives an object the value that it has. A refusal would prevent nothing."""
-    if target.kind != "replace" and target.kind not in PATCHES:
+    """Return True if a write gives an object the value that it has. A refusal would prevent nothing.
+
+    Blocks and imports mostly have new objects, so they look only for one that was read.
+    """
+    is_for_stored = target.kind == "replace" or target.kind in PATCHES
+    if not (is_for_stored or (target.kind != "create" and is_written_back(target, write))):
         return False
     stored = section((yield from target.stored(write)), "properties")
     return bool(stored.get(property_name_of(name)) == marks.plain(write.values[name]))
@@ -131,10 +136,11 @@ def _keep_out_blanks(target: Target, write: Write) -> Flow[None]:
             continue
         if target.source and (yield from _is_harmed_by_blanks(target.source, name)):
             continue
-        if target.kind == "import" and isinstance(value, str) and not _is_required(target, name):
-            write.values = omit(write.values, name)
-        elif not (yield from _is_stored(target, write, name)):
+        if (yield from _is_stored(target, write, name)):
+            continue
+        if not (target.kind == "import" and isinstance(value, str)) or _is_required(target, name):
             raise _blank_text_refusal(target, property_name_of(name))
+        write.values = omit(write.values, name)
 
 
 def _blank_text_refusal(target: Target, name: str) -> Refusal:
