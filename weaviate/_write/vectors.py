@@ -102,9 +102,11 @@ def _refuse_kept_text(target: Target, write: Write) -> Flow[None]:
     for name, value in body["properties"].items():
         removes = value is None and (stored is UNREADABLE or texts.get(name))
         if removes and rules.keeps_removed_text(body | {"properties": {name: None}}):
+            can_read_class = bool((yield from target.look_up()).definition)  # which `update_objects` depends on
+            call = "batch.update_objects" if can_read_class else "data_object.replace"
             raise Refusal(
                 f"Weaviate would remove {target.class_name}.{name} but keep it in the vector, so searches would still "
-                "find the object by it. Use batch.update_objects, which takes it out, or pass vector="
+                f"find the object by it. Use {call}, which takes it out, or pass vector="
             )
 
 
@@ -116,9 +118,11 @@ def _refuse_emptied_vector(target: Target, write: Write) -> Flow[None]:
     rules, body = patch
     for name in rules.emptied_vectors(body):
         if name in vectors_of((yield from target.stored(write)) or {}):
+            can_read_class = bool((yield from target.look_up()).definition)
+            way = "Set its texts to None with batch.update_objects" if can_read_class else "Use data_object.replace"
             raise Refusal(
                 f"Weaviate would delete the vector {name} of {target.class_name} but leave it in the index, where it "
-                "spoils searches. Set its texts to None with batch.update_objects"
+                f"spoils searches. {way}"
             )
 
 
