@@ -111,7 +111,7 @@ def _refuse_copy(target: Target, write: Write) -> Flow[None]:
     if column := cast("ImportedRow", write).key_column:
         own, new = f'uuid="{column}" (--uuid {column})', 'uuid="content" (--uuid content)'
     else:
-        own, new = "uuid=lambda item: item.uuid", "uuid=lambda _: uuid4()"
+        own, new = "uuid=lambda item: item.uuid, or use batch.update_objects", "uuid=lambda _: uuid4()"
     raise Refusal(
         f"a row comes from the stored object {write.uuid}, but would be stored again under a new uuid. "
         f"To write it to that object, pass {own}. To store copies, pass {new}"
