@@ -136,7 +136,7 @@ class PackedUuids:
             wanted = bytes.fromhex(str(uuid).replace("-", ""))
         except ValueError:
             return False
-        return any(wanted in part and uuid in _unpacked(part) for part in self._parts)
+        return any(wanted in part and str(uuid) in _unpacked(part) for part in self._parts)
 
     def __iter__(self) -> Iterator[str]:
         for part in self._parts:
