@@ -10,13 +10,14 @@ The server compares the old and the new texts to decide whether it embeds an obj
 * In a patch with a tenant, it does not find the old object, and always computes a new vector. Later source of the
   server finds it, but the first release with that fix is unknown.
 * It may compare texts that are not a source of the named vector. Newer servers don't if the vector lists its sources.
-* It does not compare sources that are not texts. Newer servers do, so they miss only a removed value.
 * It keeps the old vector if nothing is left to embed.
+* It does not compare sources that are not texts. Newer servers do, so they miss only a removed value.
 * It reads stored dates and uuids as strings, so a patch embeds them, unlike a write of the whole object.
 
 A bulk update empties a text before removing it, and sends the stored vectors with the patch. A single update refuses
-to remove a text, and `own_vectors` keeps its vectors. The last three bugs have no workaround in a patch: it would have
-to write values that the caller did not give, and could undo another writer's change.
+to remove a text, and `own_vectors` keeps its vectors. Both refuse to leave nothing to embed. The last two bugs have no
+workaround in a patch: it would have to write values that the caller did not give, and could undo another writer's
+change.
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/merge.go#L247
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modules/compare.go#L113
 https://github.com/weaviate/weaviate/pull/11789
@@ -59,6 +60,9 @@ _FIRST_THAT_COMPARES_SOURCES = (1, 40, 1)
 
 _FIRST_THAT_MAY_COMPARE_SOURCES = (1, 37)
 """That fix was made for 1.37, so patches of 1.37 to 1.39 may have it. The first of them are unknown."""
+
+_LAST_THAT_EMBEDS_EMPTY_TEXTS = (1, 30)
+"""1.37 asks no provider for an empty text. The first release that does so is unknown."""
 
 _INVISIBLE_TEXT = "\N{ZERO WIDTH SPACE}"
 """The placeholder for the tokenization "field", which does not trim it. So it does not run into `BLANK_TEXT`."""
@@ -200,6 +204,23 @@ class VectorRules:
             and empty.issuperset(listed)
             and module_settings(self.computed[vector]).get("vectorizeClassName") is False
         ]
+
+    def textless_vectors(self, body: JsonObject, stored: JsonObject, release: tuple[int, ...]) -> set[str]:
+        """Return the vectors that the server leaves as they are, because the patch sets their last text to "".
+
+        Without the values of `stored`, return those for which that is possible.
+        """
+        if release[:2] <= _LAST_THAT_EMBEDS_EMPTY_TEXTS:
+            return set()
+        values: JsonObject = body["properties"]
+        emptied = {name: "" for name, value in values.items() if isinstance(value, str) and not value}
+        filled = {name: value for name, value in (section(stored, "properties") | values).items() if _is_filled(value)}
+        return {
+            vector
+            for vector in self.left_to_server(body) & self.computed_from(emptied) - self.computed_from(filled)
+            if module_settings(self.computed[vector]).get("vectorizeClassName") is False
+            and module_of(self.computed[vector]).startswith("text2vec")
+        }
 
     def embeds_again(self, body: JsonObject, stored: JsonObject, release: tuple[int, ...]) -> bool:
         """Return True if a server of this release is sure to compute each vector whose sources the patch changes."""

@@ -111,19 +111,32 @@ def _refuse_kept_text(target: Target, write: Write) -> Flow[None]:
 
 
 def _refuse_emptied_vector(target: Target, write: Write) -> Flow[None]:
-    """The server deletes a named vector whose last text becomes empty, but not from its index."""
+    """If the last text of a vector becomes empty, the server keeps the vector, or leaves it dead in its index."""
     patch = yield from computed_patch(target, write.values, write.vectors)
     if patch is None:
         return
     rules, body = patch
     for name in rules.emptied_vectors(body):
         if name in vectors_of((yield from target.stored(write)) or {}):
-            can_read_class = bool((yield from target.look_up()).definition)
-            way = "Set its texts to None with batch.update_objects" if can_read_class else "Use data_object.replace"
             raise Refusal(
                 f"Weaviate would delete the vector {name} of {target.class_name} but leave it in the index, where it "
-                f"spoils searches. {way}"
+                f"spoils searches. {(yield from _way_to_empty(target))}"
             )
+    release = target.connection.apis.release
+    if not rules.textless_vectors(body, {}, release):
+        return
+    stored = (yield from target.stored(write)) or {}
+    outdated = rules.outdated(body["properties"], stored) & vectors_of(stored).keys()
+    if kept := outdated & rules.textless_vectors(body, stored, release):
+        raise Refusal(
+            f"this update leaves {vector_title(min(kept))} of {target.class_name} without a text, but searches would "
+            f"still find the object by its old one. {(yield from _way_to_empty(target))}"
+        )
+
+
+def _way_to_empty(target: Target) -> Flow[str]:
+    can_read_class = bool((yield from target.look_up()).definition)  # which `update_objects` depends on
+    return "Set its texts to None with batch.update_objects" if can_read_class else "Use data_object.replace"
 
 
 KEPT_TEXT = Rule("stale-vector", {"patch"}, marks.NONE, _refuse_kept_text)
