@@ -106,6 +106,11 @@ def import_objects(task):
     assert task.stored() == [0, 2, 7]
 
 
+def import_by_key(task):
+    task.client.batch.import_objects([{"id": uid(2), "n": 2}], task.name)
+    assert task.stored() == [0, 1, 2]
+
+
 def import_a_file(task):
     with TemporaryDirectory() as folder:
         Path(folder, "rows.csv").write_text("Text,N\nneap tides,2\n")
@@ -208,7 +213,8 @@ TASKS = {
     "Add a cross-reference": add_reference,
     "Delete an object": delete,
     "Add objects in a `with client.batch` block": add_in_a_batch,
-    "`import_objects`": import_objects,
+    '`import_objects` without keys, or with `if_exists="replace"`': import_objects,
+    "`import_objects` of rows with keys": import_by_key,
     "`import_objects` from a CSV file": import_a_file,
     '`import_objects` with `if_exists="skip"`': import_missing_objects,
     "`import_objects` with a new property": import_a_new_property,
@@ -262,7 +268,7 @@ def failure(url, key, title, permissions, tenant):
                 TASKS[title](
                     Task(admin, client.with_options(tenant=tenant) if tenant else client, name, tenant, url, key)
                 )
-        except (weaviate.WeaviateBaseError, AssertionError, UserWarning) as error:
+        except (weaviate.WeaviateBaseError, ValueError, AssertionError, UserWarning) as error:
             return error
         finally:
             admin.roles.delete(name)
