@@ -14,8 +14,8 @@ from datetime import date
 from math import dist, hypot
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import omit, section
-from weaviate._core.objects import vector_fields, vectors_of
+from weaviate._core.definitions import section
+from weaviate._core.objects import vectors_of
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import is_wrong_vector_length
 from weaviate._write.vectors import computed_patch
@@ -82,28 +82,24 @@ def _send_and_keep(
         catalog.keep(key, value=True)
         yield from update.send_with_vectors(rules, before, names)
         return
-    if (yield from _restore(target, update.body, rules, before, names)):
+    if (yield from _restore(target, update, rules, before, names)):
         catalog.keep(key, value=True)
 
 
 def _restore(
-    target: Target, body: JsonObject, rules: VectorRules, before: JsonObject, names: Collection[str]
+    target: Target, update: Update, rules: VectorRules, before: JsonObject, names: Collection[str]
 ) -> Flow[bool]:
-    """Restore those of the vectors `names` that the patch `body` has replaced. Return True if there were any."""
-    apis = target.connection.apis
-    after = (yield from target.read(body["id"])) or {}
+    """Restore those of the vectors `names` that the update has replaced. Return True if there were any."""
+    after = (yield from target.read(update.body["id"])) or {}
     old = vectors_of(before)
     new = vectors_of(after)
     outdated = rules.outdated(section(after, "properties"), before)  # another writer has changed their texts
     comparable = [name for name in names if name in old and name in new and name not in outdated]
     replaced = {name: old[name] for name in comparable if _differ(old[name], new[name])}
     if not replaced:
-        ComputedObjects.of(apis).note(body, comparable)
+        ComputedObjects.of(update.apis).note(update.body, comparable)
         return False
-    # The server would compute each vector that this patch lacks.
-    computed = {name: vector for name, vector in new.items() if name in rules.computed}
-    without_values: JsonObject = omit(body, "vector", "vectors") | {"properties": {}}
-    yield from update_object(apis, without_values | vector_fields(computed | replaced), {}, target.level)
+    yield from update.restore(rules, after, replaced)
     return True
 
 
