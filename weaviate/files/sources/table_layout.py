@@ -80,6 +80,10 @@ def find_header(
     if not is_given and (best := _row_with_properties(filled, properties)):
         header = _header(*filled[best], renamed, [above for above, _ in filled[:best]])
         return header._replace(units=_line_of_units(filled[best + 1 :]))
+    return _header_below_titles(filled, renamed, is_given=is_given)
+
+
+def _header_below_titles(filled: Sequence[Line], renamed: Collection[str], *, is_given: bool) -> Header:
     width = Counter(len(cells) for _, cells in filled).most_common(1)[0][0]
     width = max(_used_width(cells) for _, cells in filled if len(cells) == width)
     for line, cells in filled:

@@ -177,13 +177,19 @@ class CellSurvey:
         if self._data_type in _WITH_PLACEHOLDERS and not are_plain:
             self._find_placeholders(lines, cells)
         if self._tests or self._number_marks:
-            may_be_numbers = bool(self._number_marks)
-            self._narrow(cells, are_plain=are_plain)
-            if may_be_numbers and not (self._number_marks or self._is_key or _CODE_COLUMN.search(self.name)):
-                line = _line_of_stray(lines, cells, is_sheet=self._is_sheet)
-                self._stray = None if line is None else (line, written[lines.index(line)])
+            self._narrow_types(lines, cells, written, are_plain=are_plain)
         if self.is_date:
             self._find_date_shapes(lines, cells)
+
+    def _narrow_types(
+        self, lines: Sequence[int], cells: Sequence[str], written: Sequence[str], *, are_plain: bool
+    ) -> None:
+        """Rule out the types that don't fit. If one cell alone rules out numbers, keep it as it is `written`."""
+        may_be_numbers = bool(self._number_marks)
+        self._narrow(cells, are_plain=are_plain)
+        if may_be_numbers and not (self._number_marks or self._is_key or _CODE_COLUMN.search(self.name)):
+            line = _line_of_stray(lines, cells, is_sheet=self._is_sheet)
+            self._stray = None if line is None else (line, written[lines.index(line)])
 
     def rule_out_dates(self) -> None:
         """Rule out dates as the type of a new column. `advice` then suggests the option `date_order`."""
@@ -293,9 +299,10 @@ class CellSurvey:
             self._has_fraction["."] |= any(abs(read_float(cell)) > LARGEST_INT for cell in cells)
         elif self._is_sheet or self._is_key:
             self._number_marks.clear()
-        for mark in () if self._is_sheet else list(self._number_marks):
-            if not (are_plain and mark == ".") and not all(is_number(cell, mark) for cell in cells):
-                self._number_marks.remove(mark)
+        else:
+            for mark in list(self._number_marks):
+                if not (are_plain and mark == ".") and not all(is_number(cell, mark) for cell in cells):
+                    self._number_marks.remove(mark)
         for mark in self._number_marks:
             self._has_fraction[mark] |= mark in text or "e" in text or "E" in text
 

@@ -75,6 +75,10 @@ class ColumnSurvey:
                 self.some_strings.update(value for value in values if type(value) is str)
         if self.test and not all(value is None or self.test(value) for value in values):
             self.test = None
+        if self.strings or self.detection:
+            self._add_strings(values)
+
+    def _add_strings(self, values: Sequence[Any]) -> None:
         if self.strings and (self.values is None or type(self.first) is int) and str in map(type, values):
             strings = [value for value in values if type(value) is str]
             self.strings.add([0] * len(strings), strings)

@@ -199,9 +199,10 @@ def from_database(value: Any, parents: tuple[int, ...] = ()) -> Any:
         return given
     if is_object(given) and not PLAIN_TYPES.issuperset(map(type, given.values())):
         return {name: from_database(item, (*parents, id(given))) for name, item in given.items()}
-    is_vector = is_list_or_tuple(given) and len(given) > 16 and type(given[0]) is float  # too slow to walk
-    if is_list_or_tuple(given) and not is_vector and not PLAIN_TYPES.issuperset(map(type, given)):
-        return [from_database(item, (*parents, id(given))) for item in given]
+    if is_list_or_tuple(given):
+        is_vector = len(given) > 16 and type(given[0]) is float  # too slow to walk
+        if not (is_vector or PLAIN_TYPES.issuperset(map(type, given))):
+            return [from_database(item, (*parents, id(given))) for item in given]
     return given
 
 
