@@ -11,7 +11,7 @@ import pytest
 import weaviate
 from tests.support.tools import run_python
 from weaviate.connect.flow import finish_in_thread
-from weaviate.files.jobs import row_queue
+from weaviate.files.sinks import row_queue
 from weaviate.util import generate_uuid5
 
 ARTICLE = {"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]}

@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING
 
 from weaviate.cli.connection_options import UsageError
 from weaviate.cli.run_report import RunReport
-from weaviate.files.jobs.bulk_update import UpdateArguments, update_objects
+from weaviate.files.jobs.job_runs import UpdateRun
+from weaviate.files.options.import_request import UpdateArguments
 
 if TYPE_CHECKING:
     from argparse import Namespace
@@ -48,7 +49,7 @@ def update_from_file(client: Client, args: Namespace, options: FileOptions) -> i
             say=lambda note: report.say(note.for_shell()),
         )
         try:
-            _account(report, update_objects(client._connection, arguments))  # pyright: ignore[reportPrivateUsage]
+            _account(report, UpdateRun(client._connection, arguments).run())  # pyright: ignore[reportPrivateUsage]
         except BaseException as error:
             if result := getattr(error, "result", None):
                 _account(report, result)

@@ -1,21 +1,21 @@
-"""The notes, errors and row counts that an import reports."""
+"""The notes and errors that an import reports, and a counter of uuids."""
 
 from __future__ import annotations
 
 import shlex
-import sys
-from array import array
-from collections import Counter, defaultdict
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from functools import cached_property
 from struct import Struct
-from typing import TYPE_CHECKING, Any, Literal, Protocol
+from typing import TYPE_CHECKING, Any, Protocol
 
-from weaviate.batch.results import SkippedRow
 from weaviate.types import is_list, is_mapping, printable
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Sequence
+
+
+ROW_ERRORS = (TypeError, ValueError, LookupError, AttributeError, OverflowError, RecursionError)
+"""The exceptions that fail a single row, and don't stop the import."""
 
 
 # Notes and errors about a file. Each can suggest an option that solves the problem.
@@ -70,11 +70,8 @@ class RecordError(ValueError):
         self.content = content
 
 
-# Row counts. Each row is stored, failed, skipped, or replaced by a later row.
+# Counts of uuids.
 
-
-LISTED_SKIPS = 1000
-"""The maximum number of skipped rows that a result lists. The count includes all skipped rows."""
 
 _HASH = Struct("q")
 _COUNT_OF_ONE = (1).to_bytes(4)
@@ -112,86 +109,3 @@ class CompactCounter:
                 counts.append(0)
                 buckets[number] = before + key + _COUNT_OF_ONE
         return counts
-
-
-class ReplacedRows:
-    """Counts the rows that are overwritten by a later row with the same uuid.
-
-    It collects hashes and compares them at the end, which takes a fifth of the time of a `UuidCounter`. If several
-    imports work on the same data, as the write tasks of Ray do, it uses their `shared` counter instead.
-    """
-
-    def __init__(self, shared: UuidCounter | None) -> None:
-        self._counter = shared or (CompactCounter() if sys.hash_info.width < 64 else None)
-        self._counted = 0
-        self._hashes: defaultdict[int, array[int]] = defaultdict(lambda: array("q"))
-        self._failed: defaultdict[int, array[int]] = defaultdict(lambda: array("q"))
-
-    def add(self, uuids: Iterable[str], step: Literal[1, -1] = 1) -> None:
-        """Record the uuids of rows. A `step` of -1 takes back rows that failed. Empty uuids are ignored."""
-        if self._counter:
-            counts = self._counter.add(list(filter(None, uuids)), step)
-            self._counted += step * sum(max(count, count + step) > 1 for count in counts)
-            return
-        groups = self._hashes if step == 1 else self._failed
-        for number in map(hash, filter(None, uuids)):
-            groups[number & 0xFF].append(number)
-
-    def total(self) -> int:
-        """Return the number of rows that a later row has replaced."""
-        total = self._counted
-        for group, hashes in self._hashes.items():
-            if len(set(hashes)) < len(hashes):
-                stored = Counter(hashes) - Counter(self._failed[group])
-                total += stored.total() - len(stored)
-        return total
-
-
-@dataclass(slots=True)
-class ImportCounts:
-    """The row counts of an import.
-
-    `renumbered` counts the rows that got a separate uuid because an earlier row has the same `id`. `without_key` counts
-    the rows whose key is blank.
-    """
-
-    read: int = 0
-    failed: int = 0
-    skipped: int = 0
-    replaced: int = 0
-    renumbered: int = 0
-    skipped_rows: list[SkippedRow] = field(default_factory=list[SkippedRow])
-    without_key: int = 0
-    rows_without_key: list[int] = field(default_factory=list[int])
-
-    def lack_keys(self, rows: Sequence[int]) -> None:
-        """Record the indexes of rows whose key is blank."""
-        self.without_key += len(rows)
-        self.rows_without_key += rows[: LISTED_SKIPS - len(self.rows_without_key)]
-
-    def skip(self, rows: Sequence[SkippedRow]) -> None:
-        """Count rows as read and skipped."""
-        self.read += len(rows)
-        self.skipped += len(rows)
-        self.skipped_rows += rows[: LISTED_SKIPS - len(self.skipped_rows)]
-
-    def remarks(self) -> list[str]:
-        """Return messages about the rows that were skipped, had no key, had a duplicate `id`, or were replaced."""
-        lines: dict[str, list[str]] = {}
-        for line, reason in self.skipped_rows:
-            lines.setdefault(reason, []).append(str(line))
-        remarks: list[str] = []
-        for reason, numbers in lines.items():
-            noun = "lines" if len(numbers) > 1 else "line"
-            more = " and more" if len(numbers) > 5 else ""
-            remarks.append(f"skipped {noun} {', '.join(numbers[:5])}{more}: {reason}")
-        if self.without_key:
-            remarks.append(
-                f"rows whose key is empty: {self.without_key:,}. The first is row {self.rows_without_key[0] + 1:,}. "
-                "Each import stores a row again if its key is None or an empty cell. To prevent that, give it a key"
-            )
-        if self.renumbered:
-            remarks.append(f"rows that repeat the id of an earlier row, and got their own uuid: {self.renumbered:,}")
-        if self.replaced:
-            remarks.append(f"rows that were replaced by a later row with the same uuid: {self.replaced:,}")
-        return remarks

@@ -26,8 +26,8 @@ from weaviate.cli.check.known_values import Defined
 from weaviate.cli.check.vector_names import in_call, unknown_vectors
 from weaviate.data.user_models import model_properties, plain_object
 from weaviate.exceptions import QueryTypeError
+from weaviate.files.options.import_request import ImportRequest
 from weaviate.files.plan.row_edits import RowEdits
-from weaviate.files.sources.import_request import ImportRequest
 from weaviate.files.values.column_names import ColumnNames
 
 if TYPE_CHECKING:

@@ -78,7 +78,7 @@ class MissingObjects:
             error = BatchError(failed)
             extend_message(error, "delete_missing has deleted nothing: correct these rows, and repeat the import")
             raise error
-        used = self._rows.used_uuids
+        used = self._rows.steps.used_uuids
         missing = self._listed
         missing.difference_update(used)
         if not missing:

@@ -1,16 +1,23 @@
-"""Derives the uuids of `uuid="content"` from the class, the tenant and the properties of a row."""
+"""Derives the uuids of `uuid="content"` from the class, the tenant and the properties of a row.
+
+A row is also looked up under the uuids that it may have got earlier: from the content that 0.23.0 hashed, and with
+other spellings of whole numbers. One empty cell makes pandas turn 1 into 1.0.
+"""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from itertools import islice, product
+from typing import TYPE_CHECKING, TypeAlias
 
 from weaviate._core.arguments import PROPERTY_NAME
+from weaviate._core.definitions import omit
 from weaviate._core.uuids import derived_uuid
 from weaviate.connect.encoding import encode_json
+from weaviate.files.values.cell_formats import LARGEST_INT, ShownCell
 from weaviate.files.values.column_names import EXTRA_COLUMN, property_name
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
     from weaviate.files.plan.import_plan import ImportPlan
     from weaviate.types import JsonObject
@@ -24,7 +31,7 @@ class ContentUuids:
     """
 
     def __init__(self, plan: ImportPlan, properties: Mapping[str, str | None]) -> None:
-        self._is_file = plan.source.is_file
+        self._is_file = plan.layout.is_file
         self._properties = properties
         self._class_name = plan.request.class_name
         self._tenant = plan.request.tenant
@@ -78,3 +85,138 @@ def hashed_names(properties: Mapping[str, str | None], *, is_file: bool) -> dict
         for name, place in properties.items()
         if place and place != name and PROPERTY_NAME.fullmatch(name) and (not is_file or property_name(name) == place)
     }
+
+
+class FormerUuid(str):  # noqa: SLOT000 - strings can't have slots
+    """The uuid of a former content. `unhashed` are the properties of the row that this content lacks.
+
+    Rows that differ only in these properties had the same uuid, so its object may belong to another row by now.
+    """
+
+    unhashed: Collection[str]
+
+
+class FormerContents:
+    """Knows the three kinds of values that 0.23.0 did not hash as they are read today.
+
+    * A merged cell of a sheet was empty, except in its first row.
+    * A number in a format such as 00000 had no leading zeros.
+    * A column was left out if `columns` listed only its property: `water_level` for `waterLevel`.
+
+    `properties`: the name of the property of each column.
+    """
+
+    def __init__(self, plan: ImportPlan, properties: Mapping[str, str | None], uuids: ContentUuids) -> None:
+        self._is_sheet = plan.layout.is_sheet
+        self._properties = {key: place for place, key in uuids.hashed_names.items()}
+        self._keys = {name: uuids.hashed_names.get(place, place) for name, place in properties.items() if place}
+        self._left_out = [key for name, key in self._keys.items() if plan.names.is_property_listed(name)]
+
+    def of(self, row: JsonObject, content: JsonObject) -> JsonObject | None:
+        """Return the former content of a row, or None if it equals `content`, which is today's."""
+        if not (self._is_sheet or self._left_out):
+            return None
+        former = omit(content, *self._left_out)
+        for name, key in self._keys.items():
+            cell = row.get(name)
+            if not isinstance(cell, ShownCell):
+                continue
+            if not cell.saved:
+                former.pop(key, None)
+            elif isinstance(former.get(key), str):
+                former[key] = cell.saved
+        return None if former == content else former
+
+    def marked(self, uuids: Iterable[str], former: JsonObject, content: JsonObject) -> list[FormerUuid]:
+        """Return the uuids of a former content, each with the properties that only today's `content` has."""
+        unhashed = [self._properties.get(key, key) for key in content.keys() - former.keys()]
+        marked = list(map(FormerUuid, uuids))
+        for uuid in marked:
+            uuid.unhashed = unhashed
+        return marked
+
+
+Spelling: TypeAlias = "Mapping[str, type[int | float]]"
+"""The type as which each of some properties was hashed."""
+
+_MOST_TRIES = 256
+"""The maximum number of spellings that are tried for a sampled object. That covers eight whole numbers."""
+
+
+class NumberSpellings:
+    """Lists the other contents that may have given a row its uuid.
+
+    Trying every combination would multiply the look-ups. So this class learns from a sample which combinations the
+    stored objects have.
+
+    `sample`: the properties of some stored objects, by uuid. `class_names`: the names from which uuids may be derived.
+    `tries_integers`: also try whole floats as integers if no sampled object has that spelling.
+    """
+
+    def __init__(
+        self,
+        content: ContentUuids,
+        sample: Mapping[str, JsonObject],
+        class_names: Sequence[str],
+        *,
+        tries_integers: bool,
+    ) -> None:
+        self._content = content
+        self._class_names = class_names
+        self._tries_integers = tries_integers
+        self._seen: list[Spelling] = []
+        for uuid, properties in sample.items():
+            spelling = self._spelling_of(uuid, properties)
+            if spelling and spelling not in self._seen:
+                self._seen.append(spelling)
+
+    def _spelling_of(self, uuid: str, properties: JsonObject) -> Spelling | None:
+        """Return the spelling that gives a stored object its uuid, or None if there is none."""
+        hashed_names = self._content.hashed_names
+        content = {hashed_names.get(name, name): value for name, value in properties.items() if value is not None}
+        whole = [name for name, value in content.items() if _is_whole(value)]
+        fractions: dict[str, type[int | float]] = {
+            name: float for name, value in content.items() if type(value) is float
+        }
+        combinations = islice(product((int, float), repeat=len(whole)), _MOST_TRIES)
+        spellings = (fractions | dict(zip(whole, types, strict=True)) for types in combinations)
+        for spelling in (*self._seen, *spellings):
+            if uuid in self._uuids(_respelled(content, spelling)):
+                return fractions | {name: spelling.get(name, _kind(content[name])) for name in whole}
+        return None
+
+    def uuids(self, content: JsonObject) -> list[str]:
+        """Return the uuids of the other spellings of a row's content. For most rows, the list is empty."""
+        whole: Spelling = {name: _kind(value) for name, value in content.items() if _is_whole(value)}
+        uuids: list[str] = []
+        tried: list[Spelling] = [whole]
+        for spelling in self._spellings(whole):
+            types = {name: spelling.get(name, kind) for name, kind in whole.items()}
+            if types not in tried:
+                tried.append(types)
+                uuids += self._uuids(_respelled(content, types))
+        return uuids
+
+    def _spellings(self, whole: Spelling) -> Iterator[Spelling]:
+        yield from self._seen
+        if self._tries_integers and float in whole.values():
+            yield dict.fromkeys(whole, int)
+            yield from ({name: int} for name in whole)
+
+    def _uuids(self, content: JsonObject) -> list[str]:
+        return [self._content.uuid(content, name) for name in self._class_names]
+
+
+def _is_whole(value: object) -> bool:
+    """Return True for a number that has the same value as an integer and as a float."""
+    if type(value) is int:
+        return abs(value) <= LARGEST_INT
+    return type(value) is float and value.is_integer() and abs(value) <= LARGEST_INT
+
+
+def _kind(number: float) -> type[int | float]:
+    return type(number)
+
+
+def _respelled(content: JsonObject, spelling: Spelling) -> JsonObject:
+    return content | {name: kind(content[name]) for name, kind in spelling.items() if _is_whole(content.get(name))}

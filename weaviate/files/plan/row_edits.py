@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from weaviate.files.sources.base_source import survey_rows
-from weaviate.files.values.column_survey import ColumnSurvey
+from weaviate.files.values.column_survey import ColumnSurvey, survey_rows
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping, Sequence
 
-    from weaviate.files.sources.base_source import Columns, Part
+    from weaviate.files.rows import Part
+    from weaviate.files.values.column_survey import Columns
     from weaviate.types import JsonObject
 
 

@@ -2,25 +2,26 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
+from uuid import UUID
 
 from weaviate._core.arguments import get_valid_uuid
 from weaviate._core.definitions import data_type_of, omit
 from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
-from weaviate.files.plan.compound_keys import CompoundKeyReader
-from weaviate.files.plan.content_uuids import ContentUuids
-from weaviate.files.plan.former_contents import FormerContents
+from weaviate.files.import_report import FileError
+from weaviate.files.plan.content_uuids import ContentUuids, FormerContents, NumberSpellings
 from weaviate.files.plan.import_plan import ASSIGNED
-from weaviate.files.plan.number_spellings import NumberSpellings
 from weaviate.files.values.cell_formats import ShownCell, check_key_digits
 from weaviate.files.values.conversions import DATABASE_NULL, NULLS, TEXT_TYPES
+from weaviate.util import key_uuid
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
     from weaviate.files.plan.import_plan import ImportPlan
-    from weaviate.files.sources.base_source import Part
+    from weaviate.files.rows import Part
     from weaviate.files.values.conversions import Reader
     from weaviate.types import JsonObject
 
@@ -44,13 +45,17 @@ class Spellings(Protocol):
 class RowUuids:
     """Chooses the uuids of rows, and collects other uuids under which the class may already have these rows.
 
-    The caller takes `older`, `keyless` and `unnumbered` after each chunk of rows, and resets them.
+    `spellings`: given if the class may have objects. Without it, `older` stays empty.
     `properties`: the name of the property of each column.
     `may_have_converted`: returns False as long as all values were stored as the source has them.
     """
 
     def __init__(
-        self, plan: ImportPlan, properties: Mapping[str, str | None], may_have_converted: Callable[[], bool]
+        self,
+        plan: ImportPlan,
+        properties: Mapping[str, str | None],
+        may_have_converted: Callable[[], bool],
+        spellings: Spellings | None,
     ) -> None:
         request = plan.request
         self._plan = plan
@@ -73,14 +78,19 @@ class RowUuids:
         self.random = random_uuid_stream()
         self.random_or_raise = _raise_missing_key if self.needs_key else self.random.__next__
         """Returns a random uuid for a row without a key, or raises `ValueError` if rows need a key."""
-        self.spellings: Spellings | None = None
-        """Set by the caller if the class may have objects. Without it, `older` stays empty."""
+        self.spellings = spellings
         self.older: dict[int, list[str]] = {}
         """The other uuids that rows of the current part may have in the class, by the position of the row."""
         self.keyless: list[int] = []
         """The positions of the rows of the current part that got a random uuid because their key is blank."""
         self.unnumbered: set[int] = set()
         """The positions of the rows of the current part whose key is "". The caller makes their uuids distinct."""
+
+    def take_findings(self) -> tuple[dict[int, list[str]], list[int], set[int]]:
+        """Return `older`, `keyless` and `unnumbered`, and start the next part."""
+        findings = self.older, self.keyless, self.unnumbered
+        self.older, self.keyless, self.unnumbered = {}, [], set()
+        return findings
 
     def choose(self, part: Part, position: int, values: JsonObject, key: str | None) -> str | None:
         """Return the uuid of a row, or None if its key is blank. Adds its other possible uuids to `older`.
@@ -112,7 +122,7 @@ class RowUuids:
         """
         plan = self._plan
         column = plan.names.uuid
-        if not column or plan.source.has_cells or values.get(ASSIGNED) or self._has_named_key:
+        if not column or plan.layout.has_cells or values.get(ASSIGNED) or self._has_named_key:
             return None
         key = plan.edits.with_moved_values(part.original_row(position)).get(column)
         if not (isinstance(key, str) and is_blank(key)):
@@ -208,18 +218,18 @@ def _uuid_reader(plan: ImportPlan, column: str) -> Reader:
 
     The rules differ by source, because each source has to keep the uuids that released versions gave to its rows.
     """
-    source = plan.source
+    layout = plan.layout
     class_name = plan.request.class_name
     holds_uuids = column == ASSIGNED or not plan.derives_uuids
-    if holds_uuids and source.is_file:
+    if holds_uuids and layout.is_file:
         return read_uuid
     if holds_uuids:
-        return partial(_read_or_derive, class_name) if column in source.index else _validate_uuid
-    if source.has_cells:
+        return partial(_read_or_derive, class_name) if column in layout.index else _validate_uuid
+    if layout.has_cells:
         return partial(_derive_from_cell, class_name)
-    if source.is_file:
+    if layout.is_file:
         return lambda value: derived_uuid(value.strip() if isinstance(value, str) else value, class_name)
-    is_id_of_table = source.names and plan.request.uuid is None
+    is_id_of_table = layout.names and plan.request.uuid is None
     if is_id_of_table:
         return lambda value: derived_uuid(value, class_name)
     return partial(_read_or_derive, class_name)
@@ -244,3 +254,59 @@ def _validate_uuid(value: Any) -> str:
 
 def _raise_missing_key() -> str:
     raise ValueError(f"the row has no uuid: {KEY_ADVICE}")
+
+
+_PARSERS: Mapping[str | None, Callable[[Any], object]] = {"date": datetime.fromisoformat, "uuid": UUID}
+"""The data types whose values have several spellings as strings."""
+
+
+class _KeyPart(NamedTuple):
+    """A property of the key. `column` is None as long as no row has had a value for it."""
+
+    name: str
+    column: str | None
+    parse: Callable[[Any], object] | None
+
+
+class CompoundKeyReader:
+    """Reads the key of a row from its converted values, so that the spelling of the source does not count.
+
+    Raises `FileError` if a table stores no column for one of the `names`.
+    """
+
+    def __init__(self, plan: ImportPlan, names: Sequence[str]) -> None:
+        self._has_cells = plan.layout.has_cells
+        self._parts = [_find_part(plan, name) for name in names]
+        self.columns = [part.column for part in self._parts if part.column]
+        """The columns of the key."""
+
+    def uuid(self, row: JsonObject, values: JsonObject, class_name: str) -> str:
+        """Return the uuid of a row. Raises `ValueError` for a part of the key that identifies nothing."""
+        found: list[object] = []
+        for name, column, parse in self._parts:
+            value = values.get(name)
+            if is_blank(value):
+                raise ValueError(f"{name} is a part of the key, but it is blank: give each row a value")
+            if self._has_cells and column:
+                _check_cell(column, row[column])
+            found.append(parse(value) if parse and isinstance(value, str) else value)
+        return key_uuid(class_name, *found)
+
+
+def _check_cell(column: str, cell: str) -> None:
+    try:
+        check_key_digits(cell)
+    except ValueError as error:
+        raise ValueError(f"{column} is {cell!r}, expected {error}") from None
+
+
+def _find_part(plan: ImportPlan, name: str) -> _KeyPart:
+    """Return the part of the key that `name` means: a column, or else a property."""
+    targets = plan.property_targets()
+    stored_name = plan.names.property_of(name) or name
+    column = name if name in targets else next((each for each in targets if targets[each].name == stored_name), None)
+    if column is not None:
+        return _KeyPart(targets[column].name or name, column, _PARSERS.get(targets[column].data_type))
+    if plan.layout.names and plan.targets:
+        raise FileError(f"uuid names {name!r}, but each part of a key must be a stored column: {', '.join(targets)}")
+    return _KeyPart(stored_name, None, None)

@@ -8,40 +8,55 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate.files.import_report import FileError
-from weaviate.files.sources.file_sources import CellSource, SheetSource
-from weaviate.files.sources.json_records import ROWS_UNDER_IDS, WHOLE
+from weaviate.files.rows import ROWS_UNDER_IDS, WHOLE, Line
 from weaviate.files.values.column_names import check_names, is_unnamed, is_year
 from weaviate.files.values.conversions import NUMBER_TYPES, shortened
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
 
     from weaviate.files.plan.import_plan import ImportPlan
-    from weaviate.files.sources.table_layout import Header
+    from weaviate.files.rows import Header
 
 _SHOWN_NAMES = 5
 
 
-def check_table(plan: ImportPlan, properties: Mapping[str, str | None]) -> None:
+def check_plan(plan: ImportPlan) -> None:
+    """Raise `FileError` for unusable names of columns, and for a file whose layout or formats are in doubt.
+
+    Rows of JSON files and dicts may have different keys, so most conflicts there only fail single rows.
+    """
+    kept = {name: target.name for name, target in plan.property_targets().items()}
+    if plan.layout.is_file:
+        _check_table(plan, kept)
+        for name, cells in plan.strings.items():
+            if definition := plan.properties.get(kept.get(name) or ""):
+                plan.formats.check(cells, definition)
+    elif plan.layout.names and (key := kept.get(plan.names.uuid or "")):
+        check_names({name: target for name, target in kept.items() if target == key}, is_table=True)
+    of_paths = {target for name, target in kept.items() if name in plan.edits.found_paths}
+    check_names({name: target for name, target in kept.items() if target in of_paths}, is_table=True)
+
+
+def _check_table(plan: ImportPlan, properties: Mapping[str, str | None]) -> None:
     """Raise `FileError` if the import of a file would store what is no row, or no value of its row.
 
     `properties`: the name of the property of each column.
     """
-    source = plan.source
-    if not isinstance(source, CellSource):
-        if ROWS_UNDER_IDS in source.notes and None in properties.values():  # renaming the ids would not help
+    header = plan.layout.header
+    if header is None:
+        if ROWS_UNDER_IDS in plan.layout.notes and None in properties.values():  # renaming the ids would not help
             raise FileError(ROWS_UNDER_IDS.text, "rows_key", WHOLE)
         check_names(properties, is_table=False)
         return
-    _check_names(plan, source.header, properties)
-    if source.header.units and plan.request.options.get("skip_lines") is None:
-        raise _row_of_units(source.header)
+    _check_names(plan, header, properties)
+    if header.units and plan.request.options.get("skip_lines") is None:
+        raise _row_of_units(header)
     if not _is_header_confirmed(plan, properties):
-        _refuse_doubtful_header(plan, source.header, has_properties=bool(properties))
-    _refuse_footer(source)
-    if isinstance(source, SheetSource):
-        _refuse_unsaved_formulas(plan, source)
-        _refuse_merged_numbers(plan, source)
+        _refuse_doubtful_header(plan, header, has_properties=bool(properties))
+    _refuse_footer(plan.layout.footer)
+    _refuse_unsaved_formulas(plan)
+    _refuse_merged_numbers(plan)
 
 
 def _check_names(plan: ImportPlan, header: Header, properties: Mapping[str, str | None]) -> None:
@@ -111,7 +126,7 @@ def _refuse_doubtful_header(plan: ImportPlan, header: Header, *, has_properties:
             "skip_lines",
             header.rival - 1,
         )
-    if plan.properties and has_properties and plan.source.count:
+    if plan.properties and has_properties and plan.layout.count:
         raise FileError(
             f"line {header.line} has {', '.join(header.names[:_SHOWN_NAMES])}, and names no property of "
             f"{plan.request.class_name}. If the file has no header, name its columns with columns= (--columns). "
@@ -121,8 +136,8 @@ def _refuse_doubtful_header(plan: ImportPlan, header: Header, *, has_properties:
         )
 
 
-def _refuse_footer(source: CellSource) -> None:
-    if footer := source.footer():
+def _refuse_footer(footer: Sequence[Line]) -> None:
+    if footer:
         line, cells = footer[0]
         raise FileError(
             f"line {line} has {shortened(' '.join(filter(None, cells)))}, which seems to be a total or a note below "
@@ -132,9 +147,9 @@ def _refuse_footer(source: CellSource) -> None:
         )
 
 
-def _refuse_unsaved_formulas(plan: ImportPlan, source: SheetSource) -> None:
+def _refuse_unsaved_formulas(plan: ImportPlan) -> None:
     """Raise `FileError` for a formula as a library writes it, which would be read as an empty cell."""
-    for name, line in source.unsaved_formulas().items():
+    for name, line in plan.layout.unsaved_formulas.items():
         if plan.targets.get(name):
             raise FileError(
                 f"{name} has a formula without a saved result in line {line}. Open the file in a spreadsheet and save "
@@ -144,11 +159,11 @@ def _refuse_unsaved_formulas(plan: ImportPlan, source: SheetSource) -> None:
             )
 
 
-def _refuse_merged_numbers(plan: ImportPlan, source: SheetSource) -> None:
+def _refuse_merged_numbers(plan: ImportPlan) -> None:
     """Raise `FileError` for a number in cells that are merged across rows. It may be the amount of each, or of all."""
     for name, target in plan.property_targets().items():
-        if name in source.merged_cells and target.data_type in NUMBER_TYPES and name != plan.names.uuid:
-            line, cell = source.merged_cells[name]
+        if name in plan.layout.merged_cells and target.data_type in NUMBER_TYPES and name != plan.names.uuid:
+            line, cell = plan.layout.merged_cells[name]
             raise FileError(
                 f"{name} is {cell} in line {line} only because that cell is merged with the one above, so a sum would "
                 "count it twice. Unmerge the cells and give each row its own number, import into a class in which "

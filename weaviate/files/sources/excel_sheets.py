@@ -13,22 +13,16 @@ from zipfile import BadZipFile, ZipFile
 
 from weaviate._core.imports import optional_package
 from weaviate.files.import_report import FileError, Note
-from weaviate.files.sources.table_layout import (
-    TITLE_ROWS,
-    Header,
-    count_known,
-    find_header,
-    selects_from,
-    without_group_labels,
-)
+from weaviate.files.rows import Header
+from weaviate.files.sources.table_layout import TITLE_ROWS, count_known, find_header, selects_from, without_group_labels
 from weaviate.files.values.cell_formats import ShownCell, ShownTypedCell, TypedCell
 from weaviate.files.values.column_names import listed_names, spelling_key
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
 
-    from weaviate.files.sources import FileOptions
-    from weaviate.files.sources.table_layout import Line
+    from weaviate.files.options import FileOptions
+    from weaviate.files.rows import Line
 
 LARGEST_SHEET = 2**32
 """The maximum size of an uncompressed sheet, in bytes."""

@@ -9,11 +9,12 @@ import re
 from collections import Counter
 from contextlib import suppress
 from math import isclose
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.hints import did_you_mean
 from weaviate._core.uuids import is_uuid
 from weaviate.files.import_report import FileError, Note
+from weaviate.files.rows import Header, Line
 from weaviate.files.values.cell_formats import looks_like_value, read_float, split_amount
 from weaviate.files.values.column_names import is_unnamed, listed_names, name_key, spelling_key
 from weaviate.files.values.conversions import NO_VALUES, NULLS
@@ -21,8 +22,6 @@ from weaviate.files.values.conversions import NO_VALUES, NULLS
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 
-Line = tuple[int, list[str]]
-"""The number of a line and its cells."""
 
 _TITLE_WIDTH = 3
 """In a table with at least this many columns, a line with only one non-empty cell is a title and not a header."""
@@ -43,27 +42,6 @@ _TOTAL = re.compile(
     r"(grand |sub)?(totals?|totale|totaal|sum|summe|gesamt(summe|ergebnis)?|итого|合计|合計)\b:?", re.IGNORECASE
 )
 _NOTE = re.compile(r"(notes?|sources?|quelle|(generated|exported)( on| at| by)?):|©", re.IGNORECASE)
-
-
-class Header(NamedTuple):
-    """The column names of a table. A column without a name is named by its position, such as `column 3`.
-
-    `line` is the number of the line with the names. If the file has no header, it is the number of skipped lines, or 0.
-    """
-
-    line: int
-    names: list[str]
-    titles: Sequence[int] = ()
-    """The numbers of the lines above the header that were skipped as titles."""
-    notes: Sequence[Note] = ()
-    cells: Sequence[str] = ()
-    """The header as the file has it."""
-    rival: int = 0
-    """A later line that looks more like the header, or 0."""
-    fullest: int = 0
-    """The first of the later lines with the most names and no number, if it has more than the header, or 0."""
-    units: int = 0
-    """The line below the header if it seems to have the units of the columns, or 0."""
 
 
 def find_header(

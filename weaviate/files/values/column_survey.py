@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from dataclasses import dataclass, field
+from itertools import chain
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate._core.uuids import is_blank, is_uuid
 from weaviate.files.values.conversions import DATABASE_NULL
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Callable, Iterable, Sequence
 
     from weaviate.files.values.cell_survey import CellSurvey
     from weaviate.files.values.type_inference import ValueType
+    from weaviate.types import JsonObject
 
 
+@dataclass(eq=False, kw_only=True)
 class ColumnSurvey:
     """The facts that the first pass over a source collects about one column.
 
@@ -24,31 +28,33 @@ class ColumnSurvey:
     With `drops_uuids`, a column whose first value is a uuid does not become a property, so its type is not inferred.
     """
 
-    def __init__(self, *, is_key: bool, drops_uuids: bool, may_be_vector: bool = False) -> None:
-        self.is_key = is_key
-        self._skips_blanks = is_key or may_be_vector  # `csv` reads a missing vector as ""
-        self._drops_uuids = drops_uuids
-        self.first: Any = None
-        self.first_line = 0
-        self.values: ValueType | None = None
-        self.cells: CellSurvey | None = None
-        self.strings: CellSurvey | None = None
-        self.detection: CellSurvey | None = None
-        """Finds the type that `detect_types` would give to the strings of a source that does not support it."""
-        self.as_new: CellSurvey | None = None
-        """Finds the type that the cells of a text property would get in a new property."""
-        self._has_strings = False
-        self.some_strings: set[str] = set()
-        """The distinct strings of a column whose type is inferred. They are collected only until there are two."""
-        self.test: Callable[[Any], bool] | None = None
-        """A test that all values so far have passed. It becomes None when a value fails."""
-        self.is_fixed = False
-        """True if the data type can no longer change, because rows may already have been sent with it."""
+    is_key: bool
+    drops_uuids: bool
+    may_be_vector: bool = False
+    first: Any = None
+    first_line: int = 0
+    values: ValueType | None = None
+    cells: CellSurvey | None = None
+    strings: CellSurvey | None = None
+    detection: CellSurvey | None = None
+    """Finds the type that `detect_types` would give to the strings of a source that does not support it."""
+    as_new: CellSurvey | None = None
+    """Finds the type that the cells of a text property would get in a new property."""
+    some_strings: set[str] = field(default_factory=set[str])
+    """The distinct strings of a column whose type is inferred. They are collected only until there are two."""
+    test: Callable[[Any], bool] | None = None
+    """A test that all values so far have passed. It becomes None when a value fails."""
+    _is_fixed: bool = False
+    _has_strings: bool = False
+
+    def fix_type(self, *, is_known: bool) -> None:
+        """Stop the survey if the column has a value and a type, because rows may now be sent with that type."""
+        self._is_fixed = is_known and self.first is not None
 
     @property
     def is_open(self) -> bool:
         """Return True if the survey still wants to see more values of this column."""
-        return not self.is_fixed and (self.first is None or self.values is not None or self._needs_each_value)
+        return not self._is_fixed and (self.first is None or self.values is not None or self._needs_each_value)
 
     @property
     def is_decided(self) -> bool:
@@ -67,7 +73,8 @@ class ColumnSurvey:
     def add(self, values: Sequence[Any]) -> None:
         """Add more values of the column to the survey. CSV and Excel files use `add_cells` instead."""
         if self.first is None:
-            filled = (value for value in values if not (is_blank(value) if self._skips_blanks else value is None))
+            skips_blanks = self.is_key or self.may_be_vector  # `csv` reads a missing vector as ""
+            filled = (value for value in values if not (is_blank(value) if skips_blanks else value is None))
             self._start(next(filled, None))
         if self.values is not None:
             self.values.add(values)
@@ -110,5 +117,28 @@ class ColumnSurvey:
 
     def _start(self, first: Any) -> None:
         self.first = first
-        if self._drops_uuids and is_uuid(first):
+        if self.drops_uuids and is_uuid(first):
             self.values = None
+
+
+_SPARSE = 4
+
+
+Columns: TypeAlias = "Callable[[str], ColumnSurvey]"
+"""A function that takes the name of a column and returns its survey."""
+
+
+def survey_rows(rows: Sequence[Any], columns: Columns) -> bool:
+    """Pass the values of dict rows to the survey of each column. The rows may have different keys.
+
+    Returns False if none of the columns needed more values.
+    """
+    dicts: list[JsonObject] = [row for row in rows if row.__class__ is dict]
+    keys: Iterable[object] = dict.fromkeys(chain.from_iterable(dicts))
+    found: dict[str, list[Any]] = {name: [] for name in keys if isinstance(name, str) and columns(name).is_open}
+    if len(found) * len(dicts) > _SPARSE * sum(map(len, dicts)):  # most rows lack most keys
+        for name, value in chain.from_iterable(map(dict[str, Any].items, dicts)):
+            found.get(name, []).append(value)
+    for name, values in found.items():
+        columns(name).add(values or [row.get(name) for row in dicts])
+    return bool(found)

@@ -1,0 +1,248 @@
+# Made by `scripts/codegen`. Not to be edited: change the source and run it again.
+# Source: files/jobs/job_runs.py
+# pyright: reportPrivateUsage=false
+"""The loops that run imports and updates. `scripts/codegen` writes their asyncio twins to `weaviate/aio/jobs.py`."""
+
+from __future__ import annotations
+
+import sys
+from contextlib import suppress
+from functools import partial
+from typing import TYPE_CHECKING
+
+from weaviate._server.patience import Patience
+from weaviate.connect.flow import BackgroundTasks, Flow
+from weaviate.data.index_gaps import checking_connection
+from weaviate.files.jobs.bulk_update import BulkUpdate, rows_of_update
+from weaviate.files.jobs.job_runs import _LOG, T, _is_input_error
+from weaviate.files.jobs.waiting import TaskWaiting, cleaning_up, reads_files
+from weaviate.files.sinks.lanes import Lane
+
+if TYPE_CHECKING:
+    from collections.abc import AsyncIterator, Callable
+
+    from weaviate.batch.results import ImportResult, UpdateResult
+    from weaviate.batch.task_engine import TaskEngine
+    from weaviate.connect.connection import AsyncConnection
+    from weaviate.files.jobs.bulk_import import BulkImport
+    from weaviate.files.jobs.row_import import RowImport
+    from weaviate.files.options.import_request import UpdateArguments
+    from weaviate.files.steps.destination import ReadPart
+
+
+class AsyncJobRun:
+    """Opens and reads the source of a job. With `patience`, its requests outlast a restart of the server."""
+
+    def __init__(self, connection: AsyncConnection, rows: RowImport, patience: Patience | None) -> None:
+        self._connection = connection
+        self._rows = rows
+        self._patience = patience
+        self._waiting = TaskWaiting()
+
+    async def _ask(self, flow: Flow[None]) -> None:
+        await self._connection.run(self._patience.retry_requests(flow) if self._patience else flow)
+
+    async def start(self) -> None:
+        """Open the source, look up the class, survey the columns, and create what the schema lacks."""
+        planner = self._rows.planner
+        may_block = reads_files(self._rows)
+        await self._waiting.call(partial(planner.open, is_async=self._waiting.is_async), may_block=may_block)
+        await self._ask(planner.find_class())
+        may_block = may_block or not planner.source.layout.is_stream or bool(planner.request.options)
+        await self._waiting.call(planner.survey, may_block=may_block)
+        await self._ask(planner.start())
+
+    async def read_rows(self, rows: RowImport, size: int | None) -> AsyncIterator[ReadPart]:
+        """Yield all rows as objects, in chunks. If reading raises, the chunks that are ready are yielded first."""
+        try:
+            async for part in self._waiting.parts(rows, size):
+                if rows.feed(part):
+                    await self._ask(rows.settle())
+                async for item in self._ready_rows(rows, is_last=False):
+                    yield item
+        except Exception as error:
+            if _is_input_error(error):
+                with suppress(Exception):
+                    await self._ask(rows.settle(is_last=True))
+                    async for item in self._ready_rows(rows, is_last=True):
+                        yield item
+            for item in rows.steps.take_ready():
+                yield item
+            raise
+        await self._ask(rows.settle(is_last=True))
+        async for item in self._ready_rows(rows, is_last=True):
+            yield item
+        rows.check_vectors_used()
+
+    async def _ready_rows(self, rows: RowImport, *, is_last: bool) -> AsyncIterator[ReadPart]:
+        """Yield the rows that are ready, and then those of each due call of the model."""
+        for item in rows.steps.take_ready():
+            yield item
+        for call in rows.steps.model_calls(is_last=is_last):
+            await self._ask(call)
+            for item in rows.steps.take_ready():
+                yield item
+
+
+class AsyncImportRun(AsyncJobRun):
+    """Runs an import with an engine that is used for nothing else."""
+
+    def __init__(self, engine: TaskEngine, bulk: BulkImport) -> None:
+        engine.wait_as_import()
+        super().__init__(engine.connection, bulk.rows, engine.patience)
+        self._engine = engine
+        self._bulk = bulk
+
+    async def run(self) -> ImportResult:
+        """Send all rows, stop the engine, and return the result. An exception gets the attribute `result`."""
+        try:
+            await self._connection.run(self._bulk.list_scope())
+            await self.start()
+            if rehearsal := self._rows.rehearsal():
+                async for _ in self.read_rows(rehearsal, None):
+                    pass
+            await self._send_rows()
+            self._rows.check_vectors_used()
+            if (earlier := self._rows.steps.earlier).is_due:
+                checking = checking_connection(self._connection)
+                await checking.run(earlier.finish(checking, self._engine.settings.consistency_level))
+            await self._connection.run(self._bulk.delete_missing())
+        except BaseException as error:
+            await self._end_early(error)
+            raise
+        finally:
+            with cleaning_up(sys.exception()):
+                await self._engine.stop(self._connection.clock())
+        return self._bulk.report()
+
+    async def _send_rows(self) -> None:
+        with self._bulk.progress_bar() as advance:
+            async for part in self._waiting.parts(self._rows, self._engine.settings.batch_size):
+                await self._engine.wait_for_room()
+                if self._rows.feed(part):
+                    await self._ask(self._rows.settle())
+                await self._embed(is_last=False)
+                if self._bulk.send_ready():
+                    await self._end_round()
+                advance(len(part.rows) + len(part.skipped))
+            await self._ask(self._rows.settle(is_last=True))
+            await self._embed(is_last=True)
+        self._bulk.send_ready()
+        await self._end_round()
+
+    async def _end_early(self, error: BaseException) -> None:
+        """Send the rows that were read before an error, or count them as failed."""
+        if _is_input_error(error):
+            with suppress(Exception):
+                await self._ask(self._rows.settle(is_last=True))
+                await self._embed(is_last=True)
+        self._bulk.queue_rest(error)
+        if self._rows.steps.has_embeds and isinstance(error, KeyboardInterrupt) and not self._waiting.is_async:
+            await self._flush_after_interrupt()
+        await self._engine.flush_after(error)
+        if _is_input_error(error):
+            with suppress(Exception):
+                await self._add_references()
+        with cleaning_up(error):
+            await self._with_spool(self._bulk.queue_last_references)
+        await self._engine.flush_after(error)
+        with cleaning_up(error):
+            await self._with_spool(partial(self._bulk.explain, error))
+
+    async def _embed(self, *, is_last: bool) -> None:
+        """Make the due calls of `Embed`, and queue the rows of each before the next. Older queued objects go first."""
+        if block := self._rows.steps.take_overtaken_block():
+            await block.flush()
+        for call in self._rows.steps.model_calls(is_last=is_last):
+            await self._engine.wait_for_room()
+            started = self._connection.clock()
+            await self._connection.run(call)
+            self._bulk.send_embedded(self._connection.clock() - started)
+
+    async def _flush_after_interrupt(self) -> None:
+        """Wait for the queued rows after Ctrl-C, because their vectors are paid for. A second Ctrl-C ends the wait."""
+        seconds = self._connection.timeouts.read
+        with suppress(KeyboardInterrupt):
+            if self._engine.queue.number_unfinished():
+                _LOG.warning(
+                    "The import sends its embedded rows for up to %g s. To stop now, press Ctrl-C again.", seconds
+                )
+            await self._engine.flush(self._connection.clock() + seconds)
+        self._engine.queue.give_up("the import ended with KeyboardInterrupt")
+
+    async def _end_round(self) -> None:
+        """Send the cross-references of the rows queued so far, wait for all requests, and count the results."""
+        await self._engine.flush()
+        self._bulk.raise_errors()
+        await self._add_references()
+        await self._engine.flush()
+        self._bulk.raise_errors()
+        await self._with_spool(self._bulk.queue.end_round)
+
+    async def _add_references(self) -> None:
+        """Send the cross-references that the stored rows lack. Some may still be queued afterward."""
+        self._bulk.queue.collect_unlinked()
+        remaining = self._bulk.queue.linked_rows()
+        while linked := await self._with_spool(lambda: next(remaining, None)):
+            await self._engine.wait_for_room()
+            await self._connection.run(self._bulk.link(linked))
+            self._bulk.send_full()
+
+    async def _with_spool(self, function: Callable[[], T]) -> T:
+        """Call a function that reads the rows with cross-references, which may be in a temporary file."""
+        return await self._waiting.call(function, may_block=self._bulk.queue.uses_file, must_finish=True)
+
+
+class AsyncUpdateRun(AsyncJobRun):
+    """Runs an update. The caller reads the rows, and lanes send them in the background."""
+
+    _patience: Patience
+
+    def __init__(self, connection: AsyncConnection, arguments: UpdateArguments) -> None:
+        super().__init__(connection, rows_of_update(connection, arguments), Patience(connection, "the update"))
+        self._arguments = arguments
+        self._background = BackgroundTasks[Lane](connection.drive)
+
+    async def run(self) -> UpdateResult:
+        """Send all changes, and return the result."""
+        await self.start()
+        update = BulkUpdate(self._arguments, self._rows, self._background.start, self._patience)
+        lanes = update.lanes
+        await self._connection.run(update.prepare())
+        try:
+            with update.progress_bar() as advance:
+                with lanes.keeping_error():
+                    await self._send_items(update, advance)
+                with lanes.keeping_error():
+                    while update.needs_model(is_last=True):
+                        advance(await self._connection.run(update.embed()))
+                lanes.end_input()
+                while lanes.is_sending:
+                    advance(lanes.end_turn(*await self._background.wait()))
+        except BaseException as error:
+            lanes.stop(error)
+            self._background.cancel()
+        return update.report()
+
+    async def _send_items(self, update: BulkUpdate, advance: Callable[[int], None]) -> None:
+        async for item in self._items(update):
+            if block := self._rows.steps.take_overtaken_block():
+                await block.flush()
+            advance(update.add(item))
+            while update.needs_model(is_last=False):
+                advance(await self._connection.run(update.embed()))
+            polls = update.should_poll()
+            while update.lanes.is_full or (polls and self._background.has_outcome):
+                advance(update.lanes.end_turn(*await self._background.wait()))
+            if update.lanes.is_stopped:
+                break
+
+    async def _items(self, update: BulkUpdate) -> AsyncIterator[ReadPart | str]:
+        """Yield the chunks of rows, or the uuids that the filter matches."""
+        if not update.matches:
+            async for item in self.read_rows(self._rows, update.size):
+                yield item
+            return
+        while uuids := await self._connection.run(update.matches.next_uuids()):
+            for item in uuids:
+                yield item

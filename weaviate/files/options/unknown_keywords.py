@@ -1,0 +1,155 @@
+"""Decides what happens to an unknown keyword of an import or an update.
+
+An import ignores an unknown keyword with a warning. But if the keyword seems to say what is written or where, ignoring
+it could overwrite objects or fill the wrong tenant, so the import raises before it writes. An update rejects all.
+"""
+
+from __future__ import annotations
+
+import re
+from difflib import SequenceMatcher
+from numbers import Number
+from typing import TYPE_CHECKING
+
+from weaviate._core.hints import did_you_mean
+from weaviate.files.options import FileOptions
+from weaviate.files.options.given_vectors import is_matrix
+from weaviate.warnings import warn_caller
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping, Sequence
+
+_IMPORT_ARGUMENTS = (
+    "uuid",
+    "vector",
+    "tenant",
+    "if_exists",
+    "progress",
+    "total",
+    "objects_per_minute",
+    "raise_on_error",
+    "delete_missing",
+)
+
+# `columns` is the last, because keywords such as `uuid_column` have its name too.
+_DECIDING = ("tenant", "if_exists", "uuid", "vector", "null", "rename", "columns")
+"""The arguments that decide what is written or where."""
+
+_OTHER_NAMES = {
+    "tenant": ["namespace", "partition"],
+    "if_exists": [
+        *("on_conflict", "on_duplicate", "if_not_exists", "exist_ok", "mode", "write_mode", "upsert"),
+        *("skip_existing", "skip_duplicates", "ignore_existing", "ignore_conflicts", "ignore_duplicates"),
+        *("overwrite", "overwrite_existing", "replace", "replace_existing", "update_existing"),
+    ],
+    "uuid": [
+        "id",
+        "uid",
+        "guid",
+        "key",
+        "primary_key",
+        "pk",
+        "unique_key",
+        "index_col",
+        "object_id",
+        "doc_id",
+        "document_id",
+        "row_id",
+    ],
+    "vector": ["embedding", "embed", "emb", "vec"],
+    "null": ["na", "na_value", "missing_value"],
+    "rename": ["mapping", "column_mapping", "column_map", "field_mapping", "field_map", "property_mapping"],
+    "columns": ["usecols", "cols", "names", "fields", "properties", "select", "include"],
+    "drop": ["exclude", "drop"],
+    "dry_run": ["dry_run", "dry", "preview", "simulate", "validate_only", "check_only"],
+    "where": ["where", "filter"],
+    "limit": ["limit", "nrows", "max_rows"],
+    "ttl": ["ttl", "time_to_live", "expires_at", "expires_in"],
+}
+"""The names that other libraries have for each instruction. An import has no argument for the last five."""
+
+_ADVICE = {
+    "if_exists": ', did you mean \'if_exists\'? It takes "replace" or "skip"',
+    "vector": ': pass the vectors as vector=embeddings, or named vectors as vector={"name": embeddings}',
+    "drop": ': to leave out a column, pass rename={"name": None}',
+    "dry_run": ": to check a file without writing, run `weaviate-typed import --dry-run`",
+    "where": ": pass only the rows that you want to store",
+    "limit": ": pass only the rows that you want to store",
+    "ttl": ": set the time to live in the objectTtlConfig of the class",
+}
+
+_WORD = re.compile(r"[A-Z]{2,}s?(?![a-z])|[A-Z]?[a-z]+|[A-Z]")
+_QUALIFIERS = frozenset({"column", "columns", "col", "cols", "field", "key", "name", "function", "func", "fn"})
+"""Words that end a keyword without changing its subject, as in `id_column`."""
+
+_OF_EXISTING = frozenset({"exist", "exists", "existing", "duplicate", "duplicates", "conflict", "overwrite"})
+_LEAVE_OUT = frozenset({"drop", "exclude", "ignore", "skip"})
+_COLUMNS = frozenset({"col", "cols", "column", "columns", "field", "fields", "keys", "properties", "property"})
+
+_VECTOR_SETTINGS = ("vectoriz", "vectorindex", "vectorconfig")
+"""These settings of a class are spelled like `vector`, but they give no row a vector."""
+
+_LEAST_SIMILARITY = 0.75
+"""The similarity of a word of four letters in which two are swapped."""
+
+
+def check_import_keywords(options: Mapping[str, object]) -> None:
+    """Raise `TypeError` for an unknown keyword that seems to decide what is written or where. Warn about the others."""
+    known = [*FileOptions.__annotations__, *_IMPORT_ARGUMENTS]
+    unknown = [keyword for keyword in options if keyword not in known]
+    for keyword in unknown:
+        if meant := _meaning(keyword, options[keyword]):
+            advice = _ADVICE.get(meant, f", did you mean {meant!r}?")
+            raise TypeError(f"import_objects has no argument {keyword!r}{advice}")
+    for keyword in unknown:
+        warn_caller(f"The option {keyword!r} does not exist and is ignored{did_you_mean(keyword, known)}")
+
+
+def check_update_keywords(options: Mapping[str, object], arguments: Collection[str]) -> None:
+    """Raise `TypeError` for any unknown keyword. `arguments` are those of an update, without its file options."""
+    known = [*FileOptions.__annotations__, *arguments]
+    for keyword, value in options.items():
+        if keyword not in FileOptions.__annotations__:
+            meant = _meaning(keyword, value)
+            advice = f", did you mean {meant!r}?" if meant in known else did_you_mean(keyword, known)
+            if keyword == "consistency_level":
+                advice = ": set it with client.batch.configure(consistency_level=...)"
+            raise TypeError(f"update_objects has no argument {keyword!r}{advice}")
+
+
+def _meaning(keyword: str, value: object) -> str | None:
+    """Return the instruction that an unknown keyword resembles, as a key of `_OTHER_NAMES`, or None."""
+    words = [word.lower() for word in _WORD.findall(keyword)]
+    if is_matrix(value):
+        return "vector"
+    if not words or "".join(words).startswith(_VECTOR_SETTINGS):
+        return None
+    if not _OF_EXISTING.isdisjoint(words):
+        return "if_exists"
+    if not _LEAVE_OUT.isdisjoint(words) and not _COLUMNS.isdisjoint(words):
+        return "drop"
+    subject = words[:-1] if len(words) > 1 and words[-1] in _QUALIFIERS else words
+    for meant in _OTHER_NAMES:
+        if _is_other_name("".join(words), meant) or _is_other_name("".join(subject), meant):
+            return meant
+    # `title_embeddings` holds vectors, but `normalize_embeddings=True` is a switch.
+    if _is_other_name(subject[-1], "vector") and not isinstance(value, Number | None):
+        return "vector"
+    return next((name for name in _DECIDING if _has_name(words, name.replace("_", ""))), None)
+
+
+def _is_other_name(text: str, meant: str) -> bool:
+    """Return True if a keyword without underscores is another library's name for an instruction, or its plural."""
+    names = [name.replace("_", "") for name in _OTHER_NAMES[meant]]
+    return text in names or text.removesuffix("s") in names
+
+
+def _has_name(words: Sequence[str], name: str) -> bool:
+    """Return True if a keyword contains a name, or if the keyword or one of its words is nearly that name."""
+    whole = "".join(words)
+    return name in whole or any(_is_misspelling(text, name) for text in (whole, *words))
+
+
+def _is_misspelling(text: str, name: str) -> bool:
+    # With another first letter, it is another word: `full` is not `null`, and `name` is not `rename`.
+    return text[0] == name[0] and SequenceMatcher(None, text, name).ratio() >= _LEAST_SIMILARITY

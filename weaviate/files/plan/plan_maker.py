@@ -1,0 +1,285 @@
+"""Surveys the columns of a source, and makes the plans of an import or an update. It does no I/O."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.definitions import ABOUT, data_type_of, has_tenants, omit, properties_by_name
+from weaviate._core.uuids import is_uuid
+from weaviate.files.plan.column_targets import find_targets, property_target
+from weaviate.files.plan.formats import ColumnFormats
+from weaviate.files.plan.import_plan import ImportPlan, was_empty
+from weaviate.files.plan.row_edits import RowEdits
+from weaviate.files.rows import Layout, Survey
+from weaviate.files.values.cell_survey import CellSurvey
+from weaviate.files.values.column_names import UUID_COLUMN, ColumnNames
+from weaviate.files.values.column_survey import ColumnSurvey, survey_rows
+from weaviate.files.values.conversions import DATABASE_NULL, NUMBER_TYPES, TEXT_TYPES
+from weaviate.files.values.type_inference import ValueType
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Sequence
+
+    from weaviate._server.catalog import ClassLookUp
+    from weaviate.files.options.import_request import ImportRequest
+    from weaviate.types import JsonObject
+
+_MAY_HOLD_STRINGS = frozenset({"text", "string", "text[]", "string[]", "object", "object[]"})
+
+
+class PlanMaker:
+    """Makes the plans for one class and tenant. Each step puts a new one in the place of `plan`.
+
+    First the values are surveyed. Then `decide` chooses the targets. Both are repeated when a stream has new columns.
+    """
+
+    def __init__(self, layout: Layout, request: ImportRequest, found: ClassLookUp) -> None:
+        if layout.has_cells:  # cells have no nested values, and their source applies `null`
+            edits = RowEdits(())
+        else:
+            edits = RowEdits(request.roles.all_columns(), request.options.get("null"), layout.names)
+        is_hidden = found.definition is None and found.may_exist
+        is_checked = request.is_strict or request.row_names is not None
+        detects_types = request.options.get("detect_types")
+        # A class that can't be read, or a typed class that the server lacks, may have a text for such a column.
+        sees_all = layout.has_cells and not (layout.is_cut or is_hidden or request.row_names)
+        self._columns: dict[str, ColumnSurvey] = {}
+        self.plan = ImportPlan(
+            layout=layout,
+            request=request,
+            found=found,
+            edits=edits,
+            formats=ColumnFormats(layout, request),
+            classes=_adapted(layout.classes, request),
+            names=ColumnNames((), {}, request.roles, is_file=False),
+            is_hidden=is_hidden,
+            is_closed=request.patches and is_checked and found.definition is not None,
+            detects=layout.is_sheet or (layout.has_cells and bool(detects_types)),
+            proves_types=sees_all and detects_types is None,
+        )
+        self.use_class(found.definition)
+        for name in self._names():
+            self._column(name)
+
+    def survey(self) -> Survey:
+        """Return the survey that a source fills before the first write."""
+        edits = self.plan.edits
+        return Survey(edits.table_surveys(self._column), lambda rows: self.add_rows(edits.edit_rows(rows)))
+
+    def add_rows(self, rows: Sequence[Any]) -> bool:
+        """Survey rows that have their edits. Return False if no column has needed more values."""
+        return survey_rows(rows, self._column)
+
+    def _column(self, name: str) -> ColumnSurvey:
+        if name not in self._columns:
+            self._columns[name] = _new_survey(self.plan, name)
+        return self._columns[name]
+
+    def use_class(self, definition: JsonObject | None) -> None:
+        """Plan with this definition from the server, or without one. That of an export has further properties."""
+        exported = properties_by_name(next(iter(self.plan.classes), {}))
+        self.plan = replace(
+            self.plan, definition=definition, properties=exported | properties_by_name(definition or {})
+        )
+        self._name_columns()
+
+    def use_late_class(self, definition: JsonObject | None) -> None:
+        """Do as `use_class` after rows were sent, which had only integers. Auto-schema makes those a `number`."""
+        self.use_class(definition)
+        own = {name for name, item in self.plan.properties.items() if item["dataType"] != ["number"]}
+        self.plan = replace(self.plan, inferred=self.plan.inferred - own)
+
+    def use_visibility(self, *, may_exist: bool) -> None:
+        """Record whether the class may exist, in case the plan has no definition of it."""
+        self.plan = replace(self.plan, is_hidden=self.plan.definition is None and may_exist)
+
+    def refuse_index(self, names: Iterable[str]) -> None:
+        """Leave out those of these columns that are levels of a dataframe's index."""
+        refused = self.plan.refused_index | set(self.plan.layout.index).intersection(names)
+        self.plan = replace(self.plan, refused_index=refused)
+
+    def _names(self) -> list[str]:
+        """Return the names of the columns seen so far. If there are none yet, return the source's declared names."""
+        names = list[object](self._columns)
+        if not names and self.plan.layout.names:
+            names = [*self.plan.layout.names, *self.plan.edits.paths]
+        return [name for name in names if isinstance(name, str)]
+
+    def _name_columns(self) -> None:
+        plan = self.plan
+        roles, paths = plan.request.roles, plan.edits.found_paths
+        given = [name for name in self._names() if name not in plan.refused_index]
+        # A column is not in the rows any more if all of its nested values have moved.
+        moved = [it for it in roles.all_columns() if it not in given and any(to.startswith(f"{it}.") for to in paths)]
+        names = ColumnNames(
+            given and given + moved,
+            plan.properties,
+            roles,
+            paths,
+            is_file=plan.layout.is_file,
+            sees_class=not plan.is_hidden,
+        )
+        self.plan = replace(plan, names=names, columns=dict(self._columns))
+
+    def decide(self, layout: Layout | None = None) -> ImportPlan:
+        """Choose the targets of all columns, for the source's newest `layout`. Raises `FileError` if one is unclear."""
+        plan = self.plan = replace(self.plan, layout=layout or self.plan.layout, columns=dict(self._columns))
+        self.refuse_index(name for name in plan.layout.index if not _index_fits(plan, name))
+        self._name_columns()
+        plan = self.plan
+        key = plan.columns.get(plan.names.uuid or "")
+        strings = {name: found for name in plan.columns if (found := _strings_of(plan, name))}
+        plan.formats.decide(plan.layout, list(strings.values()))
+        plan = replace(
+            plan, strings=strings, derives_uuids=key is not None and key.first is not None and not is_uuid(key.first)
+        )
+        targets = {name: find_targets(plan, name) for name in plan.columns}
+        self.plan = replace(plan, targets=targets, drops_database_null=_has_database_nulls(plan, strings.values()))
+        return self.plan
+
+    def fix_types(self) -> ImportPlan:
+        """Record the new properties as `inferred`, and freeze their data types so that later rows can't change them."""
+        plan = self.plan
+        inferred = set(plan.inferred)
+        for name, target in plan.new_properties().items():
+            if target.name and target.name not in plan.properties:
+                inferred.add(target.name)
+                plan.columns[name].fix_type(is_known=target.definition is not None)
+        shared = plan.layout.shared
+        self.plan = replace(plan, inferred=frozenset(shared.share_inferred(inferred) if shared else inferred))
+        return self.plan
+
+
+def _new_survey(plan: ImportPlan, name: str) -> ColumnSurvey:
+    """Return a survey that collects only what the class does not tell about a column, such as a new property's type."""
+    names = plan.names
+    is_key = names.may_be_uuid(name)
+    is_chosen = name == names.uuid or (name == UUID_COLUMN and plan.request.uuid is None)
+    may_be_vector = bool(names.vectors_of(name) or names.default_vectors_of(name))
+    column = ColumnSurvey(
+        is_key=is_key, drops_uuids=is_chosen and not names.is_renamed(name), may_be_vector=may_be_vector
+    )
+    if names.vectors_of(name) or name.startswith(ABOUT):
+        return column
+    known = plan.known_property(name)
+    data_type = data_type_of(known) if known else None
+    test = {"int": _is_whole, "uuid": is_uuid}.get(data_type or "") if name in plan.layout.index else None
+    column = replace(column, values=_value_type(plan, name, data_type, is_key=is_key), test=test)
+    return (_with_cells if plan.layout.has_cells else _with_strings)(plan, name, data_type, column)
+
+
+def _value_type(plan: ImportPlan, name: str, data_type: str | None, *, is_key: bool) -> ValueType | None:
+    layout = plan.layout
+    is_open = data_type in _MAY_HOLD_STRINGS and layout.is_file and not layout.has_cells
+    if not (data_type is None or is_open or name in layout.index):
+        return None
+    # In an existing class, an empty list is no reason for a new field, which auto-schema may not allow.
+    sees_all = plan.creates_class and data_type is None and not layout.is_cut
+    return ValueType(keeps_digits=layout.is_file or is_key, sees_all=sees_all)
+
+
+def _with_cells(plan: ImportPlan, name: str, data_type: str | None, column: ColumnSurvey) -> ColumnSurvey:
+    request = plan.request
+    wanted = data_type or ("text" if plan.is_among(name, request.embedded_names) else None)
+    is_key = column.is_key or plan.is_among(name, request.key_parts)
+    cells = CellSurvey(
+        name, wanted, request.options, is_key=is_key, is_sheet=plan.layout.is_sheet, proves=plan.proves_types
+    )
+    as_new = (
+        _survey_as_new(plan, name, plan.known_property(name)) if data_type == "text" and not column.is_key else None
+    )
+    return replace(column, cells=cells, as_new=as_new)
+
+
+def _with_strings(plan: ImportPlan, name: str, data_type: str | None, column: ColumnSurvey) -> ColumnSurvey:
+    survey = partial(CellSurvey, name, is_key=column.is_key, is_sheet=False)
+    if data_type in NUMBER_TYPES or data_type is None:  # the class may not be known yet
+        column = replace(column, strings=survey(data_type or "number", {}))
+    if data_type is None and plan.request.options.get("detect_types"):
+        column = replace(column, detection=survey(None, plan.request.options))
+    return column
+
+
+def _survey_as_new(plan: ImportPlan, name: str, known: JsonObject | None) -> CellSurvey | None:
+    """Return a survey that detects the type of a text property's cells, if the user may expect another type."""
+    if not (plan.request.options.get("detect_types") or was_empty(known)):
+        return None
+    options = {**plan.request.options, "detect_types": True}
+    return CellSurvey(name, None, options, is_key=False, is_sheet=plan.layout.is_sheet)
+
+
+def _strings_of(plan: ImportPlan, name: str) -> CellSurvey | None:
+    """Return the survey of a column's strings if they are candidates for parsing as other types, or else None.
+
+    A vector column or an excluded column is never a candidate. In CSV and Excel files, the other data columns are.
+    In other sources, a column is a candidate only if its property is numeric, and this import has not inferred that
+    type.
+    """
+    column = plan.columns[name]
+    if plan.names.is_excluded(name):
+        return None
+    if column.strings is None or not plan.properties:
+        return column.cells
+    target = plan.names.property_of(name) or ""
+    is_number = target in plan.properties and data_type_of(plan.properties[target]) in NUMBER_TYPES
+    return column.strings if is_number and target not in plan.inferred else None
+
+
+def _index_fits(plan: ImportPlan, name: str) -> bool:
+    """Return True if a level of a dataframe's index can be stored as a property without making a row fail."""
+    target = plan.names.property_of(name)
+    values = plan.columns[name].values
+    others = {plan.names.property_of(other) for other in plan.columns if other != name}
+    if name == plan.request.roles.uuid or values is None:
+        return True
+    if target is None or target in others or (len(values.kinds) > 1 and values.kind != "text"):
+        return False
+    known = plan.properties.get(target)
+    found = (values.definition() or {}).get("dataType")
+    return known is None or known["dataType"] in (["text"], found) or plan.columns[name].test is not None
+
+
+def _has_database_nulls(plan: ImportPlan, cells: Collection[CellSurvey]) -> bool:
+    r"""Return True if the cell \N means null in text columns too, as it does in database dumps.
+
+    That is the default for CSV files. The exception is a file that looks like an export of this client, and has \N
+    only in text columns. There, \N is a string.
+    """
+    if not (cells and plan.layout.has_cells) or plan.layout.is_sheet or plan.request.options.get("null") == "":
+        return False
+    if not plan.is_export():
+        return True
+    with_nulls = (each.name for each in cells if DATABASE_NULL in each.null_lines)
+    return any(property_target(plan, name).data_type not in TEXT_TYPES for name in with_nulls)
+
+
+def _is_whole(value: Any) -> bool:
+    return type(value) is int or (isinstance(value, float) and value.is_integer())
+
+
+def _adapted(classes: Sequence[JsonObject], request: ImportRequest) -> list[JsonObject]:
+    """Return the classes of an export, adapted to the class name, tenant and renamed properties of an import."""
+    if not classes:
+        return []
+    class_name, tenant, renamed = request.class_name, request.tenant, request.roles.renamed
+    exported = classes[0]["class"]
+    found: list[JsonObject] = []
+    for item in [classes[0], *(other for other in classes[1:] if other["class"] != class_name)]:
+        is_imported_class = not found
+        properties = [
+            each
+            | {
+                "name": renamed.get(name, name) if is_imported_class else name,
+                "dataType": [class_name if kind == exported else kind for kind in each["dataType"]],
+            }
+            for name, each in properties_by_name(item).items()
+        ]
+        definition = item | {"class": class_name if is_imported_class else item["class"], "properties": properties}
+        if tenant is None and has_tenants(item):
+            definition = omit(definition, "multiTenancyConfig")
+        elif tenant is not None and not has_tenants(classes[0]):
+            definition["multiTenancyConfig"] = {"enabled": True}
+        found.append(definition)
+    return found

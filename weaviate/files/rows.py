@@ -1,0 +1,252 @@
+"""What a source gives: a `Layout` with all that it knows, and its rows in chunks."""
+
+from __future__ import annotations
+
+from copy import deepcopy
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
+
+from weaviate._core.definitions import ABOUT
+from weaviate.data.object_origin import Sent
+from weaviate.files.import_report import Note, UuidCounter
+from weaviate.files.values.table_cells import PLAIN_TYPES
+from weaviate.types import JsonObject, is_list, is_list_or_tuple, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Mapping, Sequence
+
+    from weaviate.batch.results import SkippedRow
+    from weaviate.files.values.column_survey import Columns
+
+Line = tuple[int, list[str]]
+"""The number of a line and its cells."""
+
+
+RowShard: TypeAlias = tuple[str, str | None]
+"""The class and the tenant that a row of a backup or of a file of failed objects names."""
+
+ASSIGNED_ID = "assignedId"
+"""The field of `_additional` that records which uuid a failed row got, because its `id` may not be unique."""
+
+SURVEYED_ROWS = 1000
+"""The number of rows that are surveyed at a time. A source that can be read only once is surveyed this far."""
+
+PART_BYTES = 2**22
+"""The approximate limit on the size of the rows that are read at a time or buffered, in bytes.
+
+A Parquet file is read at least one page at a time.
+"""
+
+
+PART_ROWS = 50
+
+
+WHOLE = "."
+"""The value of `rows_key` for a file whose outermost objects are the rows."""
+
+ROWS_UNDER_IDS = Note(
+    "the file is one object, but seems to have a row under each key. Save a list of rows, in Python with "
+    '[{"id": key, **row} for key, row in data.items()]. If it is one object',
+    "rows_key",
+    WHOLE,
+)
+
+
+UUID_LEFT_OUT = Note(
+    "columns leaves out the field uuid, so each run would add all rows again. To replace the stored objects, pass "
+    'uuid="uuid". To add new ones',
+    "rename",
+    {"uuid": None},
+)
+
+
+class Header(NamedTuple):
+    """The column names of a table. A column without a name is named by its position, such as `column 3`.
+
+    `line` is the number of the line with the names. If the file has no header, it is the number of skipped lines, or 0.
+    """
+
+    line: int
+    names: list[str]
+    titles: Sequence[int] = ()
+    """The numbers of the lines above the header that were skipped as titles."""
+    notes: Sequence[Note] = ()
+    cells: Sequence[str] = ()
+    """The header as the file has it."""
+    rival: int = 0
+    """A later line that looks more like the header, or 0."""
+    fullest: int = 0
+    """The first of the later lines with the most names and no number, if it has more than the header, or 0."""
+    units: int = 0
+    """The line below the header if it seems to have the units of the columns, or 0."""
+
+
+class SharedImport(NamedTuple):
+    """What parallel imports of the same data have in common, such as the write tasks of Ray."""
+
+    counter: UuidCounter
+    share_inferred: Callable[[set[str]], set[str]]
+    """Takes the names of the properties whose types this import infers, and returns those of all the imports."""
+    lacks_kept_id: bool
+    """True if the rows are for a typed class without `sourceId`. Ray tasks get this in place of the class."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Layout:
+    """All that a source tells beside its rows. A source that learns more, as in its survey, makes a new layout."""
+
+    is_file: bool = False
+    """True for files. Their names and values are converted more freely than those of Python objects."""
+    is_stream: bool = False
+    """True for an iterable that can be read only once, so that it can't be surveyed in advance."""
+    is_cut: bool = False
+    """True if the types of columns are inferred from the first rows only, so later rows may not fit."""
+    has_cells: bool = False
+    """True for CSV and Excel, whose values are all strings that are parsed by the type of their column."""
+    is_sheet: bool = False
+    """True for Excel, whose numbers, dates and booleans are `TypedCell`s."""
+    has_removals: bool = False
+    """True if None removes a property in an update: in JSON and in Python objects. A table has no other empty cell."""
+    is_like_export: bool = False
+    """True if `weaviate export` may have written the file: Excel, or CSV with commas and CRLF line ends.
+
+    Database dumps have LF line ends.
+    """
+    shards: Collection[RowShard] = ()
+    """The classes and tenants that the surveyed rows name, in a backup or a file of failed objects."""
+    object_shards: Collection[RowShard] = ()
+    """The classes and tenants that the surveyed whole objects name."""
+    has_failed_rows: bool = False
+    """True for a file that `weaviate import --failed` wrote."""
+    reads_rows_key: bool = False
+    """True for JSON files, the only source to which the option `rows_key` applies."""
+    separator: str = ""
+    names: Sequence[str] = ()
+    """The names of the columns, if all rows have the same columns."""
+    index: Collection[str] = ()
+    """The columns that are the named index of a dataframe."""
+    count: int | None = None
+    skipped_count: int = 0
+    """The number of titles and empty rows among `count`."""
+    notes: Sequence[Note] = ()
+    classes: Sequence[JsonObject] = ()
+    """The class definitions that came with an export: the exported class, then the classes that it refers to."""
+    header: Header | None = None
+    """The header of a CSV or Excel file."""
+    footer: Sequence[Line] = ()
+    """The last rows, if they seem to be a total or notes, and no option counts them."""
+    merged_cells: Mapping[str, tuple[int, str]] = field(default_factory=dict[str, tuple[int, str]])
+    """The line and the value of the first cell that is merged with the one above, by column."""
+    unsaved_formulas: Mapping[str, int] = field(default_factory=dict[str, int])
+    """The line of the first formula without a result, by column."""
+    computed_columns: Collection[str] = ()
+    """The columns that come from computed fields of pydantic models, in an update without `upsert`."""
+    shared: SharedImport | None = None
+
+    @property
+    def has_all_columns(self) -> bool:
+        """True if no later row can bring a column. A block of a Ray dataset may lack those of other blocks."""
+        return (self.is_file or bool(self.names)) and self.shared is None
+
+
+class Survey(NamedTuple):
+    """Takes the values of a source before the first write: by `column`, or as dicts by `add_rows`.
+
+    `add_rows` returns False if no column needs more values.
+    """
+
+    column: Columns
+    add_rows: Callable[[list[Any]], bool]
+
+
+@dataclass(slots=True)
+class Part:
+    """A chunk of consecutive rows from a source. Each row is a dict, or the exception from trying to read it.
+
+    * `lines`: the line number of each row, for files.
+    * `items`: the user's original objects, if the rows were converted from objects.
+    * `skipped`: the lines that were skipped, such as titles and empty rows.
+    * `shard`: the class and the tenant, for rows from a backup or a file of failed objects.
+    * `types`: the Python types that occur in each column, for tables.
+    * `computed`: the uuid and the vector of each row, if the user's functions were already called.
+    * `size`: the approximate size of the rows in bytes, if it is already known.
+    * `originals`: the rows as the source has them, if `RowEdits` has edited `rows`.
+    * `sent`: the typed objects among the items, by their `id`, with their revisions when they became rows.
+    """
+
+    rows: list[Any]
+    lines: Sequence[int] = ()
+    items: Sequence[Any] = ()
+    skipped: Sequence[SkippedRow] = ()
+    shard: RowShard | None = None
+    types: Mapping[str, Collection[Any]] | None = None
+    computed: Sequence[tuple[Any, Any]] = ()
+    size: int | None = None
+    originals: Sequence[Any] = ()
+    sent: Mapping[int, Sent | None] | None = None
+
+    def sent_at(self, position: int) -> Sent | None:
+        """Return an item with the revision of its row, or None if it is no typed object."""
+        item = self.items[position]
+        return (self.sent or {}).get(id(item)) or Sent.of(item)
+
+    def original_row(self, position: int) -> Any:
+        """Return a row as the source has it, before any nested value was moved."""
+        return (self.originals or self.rows)[position]
+
+
+def shard_of(row: Any) -> RowShard | None:
+    """Return the class and the tenant that a row of a backup or of a file of failed objects names, or else None."""
+    about = row.get(ABOUT) if is_object(row) else None
+    if not is_object(about):
+        return None
+    name = about.get("class")
+    if not (name and isinstance(name, str)):
+        return None
+    tenant = about.get("tenant")
+    return name, str(tenant) if tenant else None
+
+
+def size_of(value: Any) -> int:
+    """Estimate the size of a value in bytes, including nested strings, lists and arrays."""
+    try:
+        return _size_of(value)
+    except RecursionError:  # its row fails later
+        return 0
+
+
+def _size_of(value: Any) -> int:
+    if isinstance(value, (str, bytes)):
+        return len(value)
+    if is_list_or_tuple(value):
+        return 8 * len(value) if value and type(value[0]) is type(value[-1]) is float else sum(map(_size_of, value))
+    if is_object(value):
+        return sum(map(_size_of, value.values()))
+    size = getattr(value, "nbytes", 8)
+    return size if type(size) is int else 8
+
+
+def detached(value: Any) -> Any:
+    """Return a deep copy of a value that is buffered, because a generator may reuse the same dict or array.
+
+    If the value can't be copied deeply, a dict is copied shallowly, and any other value is returned as it is.
+    """
+    if type(value) in PLAIN_TYPES or isinstance(value, Exception):
+        return value
+    try:
+        return _copy(value)
+    except (TypeError, RuntimeError):  # it contains itself, or is a tensor with gradients
+        return dict(value) if is_object(value) else value
+
+
+def _copy(value: Any) -> Any:
+    if is_plain_value(value):
+        return list(value) if is_list(value) else value
+    if is_object(value):
+        return {name: _copy(item) for name, item in value.items()}
+    return deepcopy(value)
+
+
+def is_plain_value(value: Any) -> bool:
+    """Return True for a plain scalar or a list of plain scalars, which need no slow recursive conversion."""
+    return type(value) in PLAIN_TYPES or (is_list(value) and PLAIN_TYPES.issuperset(map(type, value)))

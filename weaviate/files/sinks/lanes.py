@@ -1,0 +1,327 @@
+"""The sink of an update: patches many objects in parallel, and records each that fails.
+
+The server patches one object per request. Changes wait in queues that are called lanes, and each lane has at most one
+request in flight. An object is always assigned to the same lane, so two rows for the same object are applied in order.
+A lane sends its changes in turns: after each turn in the background, the caller's thread counts the results.
+While the caller is busy with reading or embedding rows, a lane takes its next turn without reporting.
+
+Lanes overtake each other, so in an upsert a row may arrive before the earlier row that creates its target. Its lane
+then holds it until all earlier rows are finished, and sends it once more.
+"""
+
+from __future__ import annotations
+
+import math
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+from weaviate._server.patience import Attempts, Patience, may_be_stored, outage_of
+from weaviate.batch.results import FailedItem
+from weaviate.batch.sizing import Pacer
+from weaviate.batch.unclear_outcomes import log_late_write, may_land_late
+from weaviate.connect.flow import Pause, Steps
+from weaviate.data.kept_vectors import ReadRefusedError
+from weaviate.exceptions import UnauthorizedException, WeaviateBaseError
+from weaviate.files.import_report import ROW_ERRORS
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Generator, Iterable
+
+    from weaviate.files.options.import_request import UpdateArguments
+    from weaviate.files.sinks.patches import Change, Patches
+    from weaviate.types import JsonObject
+
+_TURN = 50
+"""The maximum number of changes that a lane sends in one turn. Four turns per lane may be queued."""
+
+NOT_SENT = "the update stopped before this object was sent"
+
+_MOST_OUTAGES = 10
+"""The update stops after this many objects in a row have failed because the server was unavailable, despite retries."""
+
+_MOST_REJECTIONS = 1000
+"""An update by a filter stops if this many objects fail before the first success, since all get the same values."""
+
+_WAITING_BYTES = 2**25
+"""Reading pauses while the queued changes have at least this size."""
+
+
+@dataclass(eq=False, slots=True)
+class Lane:
+    """A queue of changes that are sent in order.
+
+    `outcomes` has the result of each change that was sent so far: True if the object was created, False if it was
+    updated, or a `_Failure`. The lane's thread only reads `changes` and appends to `outcomes`. The rest belongs to the
+    caller's thread. `held` is the last change that was kept for a second attempt, because its target was missing.
+    """
+
+    changes: list[Change] = field(default_factory=list["Change"])
+    outcomes: list[bool | _Failure] = field(default_factory=list["bool | _Failure"])
+    is_sending: bool = False
+    held: Change | None = None
+
+    def hold_if_target_missing(self) -> None:
+        """Keep the last change of a turn for a second attempt, if it arrived before the row of its target."""
+        last = len(self.outcomes) - 1
+        change = self.changes[last]
+        outcome = self.outcomes[last]
+        if isinstance(outcome, _Failure) and change is not self.held and change.has_overtaken_target(outcome.error):
+            self.held = change
+            self.outcomes.pop()
+
+
+@dataclass(frozen=True, slots=True)
+class _Failure:
+    """The reason why a change failed, and the number of attempts.
+
+    `stored` is False if the server did not apply the change, and None if it may have applied it. It is never True.
+    `placeholders` has the values that were stored in place of None, by the first of two patches.
+    """
+
+    error: Exception
+    attempts: int
+    stored: bool | None
+    placeholders: JsonObject | None = None
+
+    @property
+    def reason(self) -> str:
+        """The text of the error. It also names the placeholders that may still be stored."""
+        if not self.placeholders:
+            return str(self.error)
+        return f"{self.error} The object may have {self.placeholders} in place of None. Repeat its update."
+
+
+class Lanes:
+    """Does no I/O itself. It calls `start` to run the requests of a lane in a background thread or task."""
+
+    def __init__(
+        self,
+        arguments: UpdateArguments,
+        patches: Patches,
+        start: Callable[[Lane, Steps[None]], None],
+        patience: Patience,
+    ) -> None:
+        self.error: BaseException | None = None
+        self.is_stopped = False
+        self.failed: list[FailedItem] = []
+        self.updated = self.created = 0
+        self.suspect_upsert: Change | None = None  # it has found its object, and has a warning for that case
+        # With expiring objects, each turn costs a query. Short turns are worth that only for the vectors of `Embed`.
+        self.needs_long_turns = False
+        self._connection = patches.connection
+        self._arguments = arguments
+        self._patches = patches
+        self._start = start
+        self._patience = patience
+        self._name = patches.request.class_name
+        self._lanes = [Lane() for _ in range(arguments.parallel)]
+        self._last_queued: dict[str, Change] = {}  # the last unfinished change of each uuid in an upsert
+        self._pacer = Pacer()
+        self._waiting = self._waiting_bytes = self._outages = 0
+        self._is_reading = True
+        self._is_first = True  # the first object is sent alone, because auto-schema may have to add its properties
+
+    def unfinished(self) -> list[Change]:
+        """Return the changes that may not be stored yet."""
+        return [change for lane in self._lanes for change in lane.changes]
+
+    def refuse(self, change: Change, error: Exception) -> None:
+        """Record a change as failed without sending it."""
+        self._fail(change, change.body, _Failure(error, 0, stored=False))
+
+    def end_input(self) -> None:
+        """Note that the caller now only waits, so that lanes report each turn."""
+        self._is_reading = False
+
+    def halt(self) -> None:
+        """Start no more turns."""
+        self.is_stopped = True
+
+    def close(self, held: Iterable[Change]) -> None:
+        """Count the changes that are queued or in flight as failed, and the `held` ones, which never came here."""
+        in_flight = _Failure(WeaviateBaseError("the update stopped before the server's response"), 1, stored=None)
+        waiting = _Failure(WeaviateBaseError(NOT_SENT), 0, stored=False)
+        for change in held:
+            self._fail(change, change.whole_body, waiting)
+        for lane in self._lanes:
+            self._count(lane)
+            for place, change in enumerate(lane.changes):
+                was_sent = (lane.is_sending and place == 0) or change is lane.held
+                self._fail(change, change.whole_body, in_flight if was_sent else waiting)
+
+    @property
+    def is_full(self) -> bool:
+        """True if so many changes are queued that the caller must wait for some to be sent before it adds more."""
+        room = 1 if self._is_first else 4 * _TURN * len(self._lanes)
+        return (self._waiting >= room or self._waiting_bytes >= _WAITING_BYTES) and not self.is_stopped
+
+    @property
+    def is_sending(self) -> bool:
+        """True if a lane has a turn in the background."""
+        return any(lane.is_sending for lane in self._lanes)
+
+    @contextmanager
+    def keeping_error(self) -> Generator[None]:
+        """Keep an exception in `error`, so that the queued changes are sent first."""
+        try:
+            yield
+        except Exception as error:  # noqa: BLE001
+            self.error = self.error or error
+
+    def link_to_queued_rows(self, change: Change) -> Change:
+        """Return the change with its `queued_targets`, and record it for the rows that follow."""
+        queued = [uuid for uuid in change.targets() if uuid.lower() in self._last_queued]
+        change = change._replace(queued_targets=queued)
+        self._last_queued[change.body["id"]] = change
+        return change
+
+    def put(self, change: Change) -> None:
+        """Queue a change in the lane of its object."""
+        lane = self._lanes[hash(change.body["id"]) % len(self._lanes)]
+        self.needs_long_turns |= change.expiring is not None and not self._patches.request.given_vectors.embeds
+        lane.changes.append(change)
+        self._waiting += 1
+        self._waiting_bytes += change.size
+        self._begin_turn(lane)
+
+    def _begin_turn(self, lane: Lane) -> None:
+        if not lane.changes or lane.is_sending or self.is_stopped:
+            return
+        if self._is_first and self.is_sending:
+            return
+        if self._waits_for_earlier_rows(lane):
+            return
+        lane.is_sending = True
+        self._start(lane, self._turns(lane.changes[:_TURN], lane.changes, lane.outcomes))
+
+    def _waits_for_earlier_rows(self, lane: Lane) -> bool:
+        """Return True if the next change of a lane is held, and another lane has not finished an earlier row."""
+        change = lane.changes[0]
+        if change is not lane.held:
+            return False
+        return any(other.changes[0].number < change.number for other in self._lanes if other.changes)
+
+    def _turns(self, changes: list[Change], queued: list[Change], outcomes: list[bool | _Failure]) -> Steps[None]:
+        """Send `changes`, and then more of the growing list `queued` while the caller is in its source or its model."""
+        while changes:
+            yield from self._turn(changes, outcomes)
+            caller_waits = self.is_full or not self._is_reading
+            if caller_waits or self.needs_long_turns or self.is_stopped or isinstance(outcomes[-1], _Failure):
+                return
+            changes = queued[len(outcomes) : len(outcomes) + _TURN]
+
+    def _turn(self, changes: list[Change], outcomes: list[bool | _Failure]) -> Steps[None]:
+        """Send the changes in order and append each result to `outcomes`. Stop at the first failure."""
+        rate = None if self._arguments.dry_run else self._arguments.settings.objects_per_minute
+        if any(change.expiring for change in changes):
+            changes = yield from self._connection.steps(self._patches.find_living(changes))
+        for change in changes:
+            if rate is not None:
+                yield Pause(self._pacer.reserve(60 / rate, self._connection.clock(), math.inf))
+            if self.is_stopped:
+                return
+            outcome = yield from self._send(change)
+            outcomes.append(outcome)
+            if isinstance(outcome, _Failure):
+                return  # the caller decides whether to go on
+
+    def _send(self, change: Change) -> Steps[bool | _Failure]:
+        """Send one change, and retry after transient errors. Return True if the object was created, or a failure.
+
+        The connection does not retry PATCH requests in general, but this patch is idempotent. False means that an
+        existing object was updated.
+        """
+        arguments = self._arguments
+        retry = self._connection.retry_policy.settings
+        placeholders: JsonObject = {}  # `apply` adds those that it has stored
+        retries = 0 if retry is None or arguments.dry_run else retry.attempts
+        attempts = Attempts(self._name, retries=retries)
+        attempt = 0
+        is_doubtful = bool(change.references)  # references need extra requests, so a part may be stored
+        while True:
+            attempt += 1
+            started = self._connection.clock()
+            try:
+                flow = self._patches.check(change) if arguments.dry_run else self._patches.apply(change, placeholders)
+                is_created = yield from self._connection.steps(flow)
+            except WeaviateBaseError as error:
+                is_doubtful |= may_be_stored(error) or bool(placeholders)
+                if may_land_late(error, self._connection.clock() - started) and not arguments.dry_run:
+                    log_late_write([self._name], [change.body["id"]])
+                should_retry = yield from self._connection.steps(self._patience.wait_after(error, attempts))
+                if not should_retry or self.is_stopped:
+                    stored = None if is_doubtful and not arguments.dry_run else False
+                    return _Failure(error, attempt, stored, placeholders)
+            except ROW_ERRORS as error:
+                return _Failure(error, 0, stored=False)
+            else:
+                self._patience.saw_response()
+                return is_created
+
+    def end_turn(self, lane: Lane, _result: None, error: BaseException | None) -> int:
+        """Count the results of the changes that a lane has just sent, and start sending more changes.
+
+        A lane is a queue of changes that are sent in order. Returns the number of finished objects.
+        """
+        lane.is_sending = False
+        self._is_first = False
+        if lane.outcomes and not self.is_stopped:
+            lane.hold_if_target_missing()
+        done = self._count(lane)
+        if isinstance(error, ReadRefusedError):  # only the caller's thread can warn before the write
+            self._patches.vectors.stop_reading()
+        elif error is not None:
+            self.stop(error)
+        for each in self._lanes:
+            self._begin_turn(each)
+        return done
+
+    def _count(self, lane: Lane) -> int:
+        """Remove the finished changes from the queue `lane`, record their outcomes, and return their number.
+
+        Stops the update if the failures show that the remaining objects would fail too.
+        """
+        done = list(zip(lane.changes, lane.outcomes, strict=False))
+        lane.changes = lane.changes[len(done) :]
+        lane.outcomes = []
+        self._waiting -= len(done)
+        for change, outcome in done:
+            self._waiting_bytes -= change.size
+            if self._last_queued.get(change.body["id"]) is change:
+                del self._last_queued[change.body["id"]]
+            if isinstance(outcome, bool):
+                self.created += outcome
+                self.updated += not outcome
+                self._outages = 0
+                if self._arguments.upsert and not outcome and change.patch and change.patch.left_out:
+                    self.suspect_upsert = change
+                continue
+            self._fail(change, change.whole_body, outcome)
+            self._outages = 0 if outage_of(outcome.error) is None else self._outages + 1
+            is_hopeless = not self._arguments.has_rows and not self.updated and len(self.failed) >= _MOST_REJECTIONS
+            if is_hopeless or self._outages >= _MOST_OUTAGES or isinstance(outcome.error, UnauthorizedException):
+                self.stop(self.error or outcome.error)
+        return len(done)
+
+    def _fail(self, change: Change, body: JsonObject, failure: _Failure) -> None:
+        item = FailedItem(
+            kind="object",
+            class_name=self._name,
+            uuid=body["id"],
+            tenant=body.get("tenant"),
+            payload=body,
+            reason=failure.reason,
+            status=getattr(failure.error, "status_code", None),
+            attempts=failure.attempts,
+            stored=failure.stored,
+            index=change.number,
+            line=change.line,
+        )
+        self.failed.append(item)
+
+    def stop(self, error: BaseException) -> None:
+        """Stop sending changes, and keep the error for the report."""
+        self.is_stopped = True
+        self.error = error
+        self._patience.give_up()

@@ -1,0 +1,264 @@
+"""Applies the change of an update to one object: a patch, or in an upsert a creation."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from weaviate._core.definitions import omit, section
+from weaviate._core.objects import vector_argument, vectors_of
+from weaviate._server.catalog import ClassLookUp, ClassNotLoadedError
+from weaviate._server.error_texts import EXISTS, is_target_missing, is_tenant_missing
+from weaviate._write.write import Kind, Target, model_of
+from weaviate.connect import operations
+from weaviate.connect.encoding import encode_json
+from weaviate.connect.operations import Operation, expect
+from weaviate.connect.transport import Response
+from weaviate.data import object_origin, objects
+from weaviate.data.expired_objects import ExpiredObjectError, ExpiringClass
+from weaviate.exceptions import (
+    HasStatusAndBody,
+    ObjectAlreadyExistsException,
+    UnexpectedStatusCodeException,
+    WeaviateBaseError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Mapping, Sequence
+
+    from weaviate.classes.record import Model
+    from weaviate.classes.record_writes import Patch
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.data.kept_vectors import KeptVectors
+    from weaviate.files.options.import_request import ImportRequest
+    from weaviate.types import JsonObject
+
+
+class Change(NamedTuple):
+    """The patch for one object, and the references to replace.
+
+    `number` is the zero-based index of the row or match. `creation` is the body that an upsert sends if the object does
+    not exist. `error` is set if the row in `body` can't be sent. `expiring` is set in an upsert whose object may
+    have expired.
+
+    `sent` and `patch` are set for a typed object. `own_uuids` are the uuids to try before the one that its key gives.
+    `queued_targets` are the uuids of the unfinished rows that the row of an upsert referred to when it was queued.
+    `extra_names` are the keys that `with_extra_properties` has added, which the class may lack.
+    `for_matches` is the argument `changes` of an update by a filter, as the program gave it.
+    `embedded` has the properties that each `Embed` of the call reads, by the name of its vector.
+    """
+
+    number: int
+    body: JsonObject
+    references: Mapping[str, list[JsonObject]]
+    sent: object_origin.Sent | None = None
+    creation: JsonObject | None = None
+    error: Exception | None = None
+    line: int | None = None
+    size: int = 0
+    expiring: ExpiringClass | None = None
+    own_uuids: Sequence[str] = ()
+    patch: Patch | None = None
+    queued_targets: Sequence[str] = ()
+    extra_names: Sequence[str] = ()
+    for_matches: object = None
+    embedded: Mapping[str, Collection[str]] | None = None
+
+    @property
+    def typed(self) -> Model | None:
+        """The row, if it is a typed object."""
+        return self.sent.model if self.sent else None
+
+    @property
+    def is_empty(self) -> bool:
+        """True if there is nothing to change."""
+        return not (self.body["properties"] or self.references or "vector" in self.body or "vectors" in self.body)
+
+    @property
+    def whole_body(self) -> JsonObject:
+        """The body with the references added to its properties."""
+        return {**self.body, "properties": {**self.body["properties"], **self.references}}
+
+    def targets(self) -> list[str]:
+        """Return the uuids of the objects that must exist before an upsert."""
+        references = dict(self.references)
+        if self.typed:  # it is created with all its references, changed or not
+            from weaviate.classes.record_writes import references_for_creation
+
+            references |= references_for_creation(self.typed)
+        return [each["beacon"].rpartition("/")[2] for beacons in references.values() for each in beacons]
+
+    def has_overtaken_target(self, error: Exception) -> bool:
+        """Return True if the error of an upsert says that one of `queued_targets` does not exist."""
+        return any(is_target_missing(str(error), uuid) for uuid in self.queued_targets)
+
+    def warn_of_patch(self) -> None:
+        """Issue the warnings that apply only if the object exists."""
+        if self.typed and self.patch:
+            self.patch.warn(self.typed)
+
+
+@dataclass(frozen=True, slots=True)
+class Patches:
+    """Applies changes to the objects of one class. `definition` is None if the class is missing or hidden.
+
+    `creation` returns the body that creates the object of a change. `exists_after_all` checks a 404 again, by the
+    class, tenant and uuid. It is None if the class has no objects.
+    """
+
+    connection: BaseConnection
+    request: ImportRequest
+    level: str | None
+    definition: JsonObject | None
+    vectors: KeptVectors
+    creation: Callable[[Change], JsonObject]
+    exists_after_all: Callable[[str, str | None, str], Flow[bool]] | None
+    is_dry: bool
+
+    def find_living(self, changes: list[Change]) -> Flow[list[Change]]:
+        """Return the changes, without `expiring` where one query for all of them shows that the object lives."""
+        living: set[tuple[ExpiringClass | None, str]] = set()
+        for expiring in {change.expiring for change in changes if change.expiring}:
+            uuids = [change.body["id"] for change in changes if change.expiring == expiring]
+            with suppress(WeaviateBaseError):  # each object is then read alone
+                shown = yield from expiring.shown(uuids)
+                living.update((expiring, uuid) for uuid in shown)
+        marked: list[Change] = []
+        for change in changes:
+            if (change.expiring, change.body["id"]) in living:
+                marked.append(change._replace(expiring=None))
+            else:
+                marked.append(change)
+        return marked
+
+    def _make_room(self, change: Change, *, dry_run: bool = False) -> Flow[bool]:
+        """Remove an expired object that is in the way of an upsert. Return True if the uuid is known to be free.
+
+        If the row is not enough for a new object, its error is raised, and the expired object stays.
+        """
+        if change.expiring is None:
+            return False
+        try:
+            check = partial(self.creation, change)
+            return (yield from change.expiring.make_room(change.body["id"], check, dry_run=dry_run))
+        except ExpiredObjectError:
+            if not change.expiring.is_renewed_by(change.body["properties"]):
+                raise
+            return False
+
+    def locate(self, change: Change) -> Flow[Change]:
+        """Return the change for the first of its `own_uuids` that may have an object, or else the change as it is."""
+        for uuid in change.own_uuids:
+            body = change.body | {"id": uuid}
+            response = yield self._head(body)
+            if not self._is_missing(body, response):
+                if response.status_code >= 429:  # the patch reports other errors, and needs no permission to read
+                    expect(response, f"Update object {uuid}", *EXISTS)
+                return change._replace(body=body)
+            yield from self._check_missing(body, response)
+        return change
+
+    def _head(self, body: JsonObject) -> Operation[Any]:
+        return operations.objects_class_head.build(
+            body["class"], body["id"], consistency_level=self.level, tenant=body.get("tenant")
+        )
+
+    def _is_missing(self, body: JsonObject, head: Response) -> bool:
+        """Return True if the response to a HEAD shows no object, or no tenant where a write would create one."""
+        creates_tenants = section(self.definition or {}, "multiTenancyConfig").get("autoTenantCreation")
+        return head.status_code == 404 or bool(head.status_code == 422 and creates_tenants and "tenant" in body)
+
+    def apply(self, change: Change, stored_placeholders: JsonObject) -> Flow[bool]:
+        """Patch an object, or create it in an upsert. Return True if it was created. The operation is idempotent.
+
+        For `stored_placeholders`, see `KeptVectors.patch`.
+        """
+        change = yield from self.locate(change)
+        change = change._replace(body=(yield from self._checked("bulk patch", change.body, change)))
+        if (yield from self._make_room(change)):
+            yield from self._check_missing(change.body, Response(404))
+        elif (yield from self._patch_if_found(change, stored_placeholders)):
+            return False
+        creation = yield from self._checked("create", self.creation(change), change)
+        try:
+            yield from objects.create_object(self.connection.apis, creation, self.level, change.sent)
+        except ObjectAlreadyExistsException:  # another client has created the object in the meantime
+            yield from self._patch(change, stored_placeholders)
+            return False
+        return True
+
+    def _checked(self, kind: Kind, body: JsonObject, change: Change) -> Flow[JsonObject]:
+        found = ClassLookUp(self.definition, may_exist=True) if self.definition else None
+        given: object = change.typed
+        if change.for_matches is not None:
+            kind, given = "filter patch", change.for_matches
+        model = model_of(given, self.request.given_class)
+        is_dry = self.is_dry or "id" not in body
+        target = Target(
+            self.connection,
+            kind,
+            body["class"],
+            model,
+            body.get("tenant"),
+            self.level,
+            found,
+            is_dry,
+            embedded=change.embedded,
+        )
+        body, _ = yield from objects.checked_body(target, body, vector_argument(vectors_of(body)), given)
+        return body
+
+    def check_for_matches(self, change: Change) -> Flow[None]:
+        """Run the rules on the values for a filter, before any match is written. Raises `Refusal`."""
+        yield from self._checked("filter patch", omit(change.body, "id"), change)
+
+    def _patch(self, change: Change, stored_placeholders: JsonObject) -> Flow[None]:
+        apis = self.connection.apis
+        return self.vectors.patch(apis, change.body, change.references, self.level, change.sent, stored_placeholders)
+
+    def _patch_if_found(self, change: Change, stored_placeholders: JsonObject) -> Flow[bool]:
+        """Patch an object. Return False if it is missing, and an upsert should create it."""
+        try:
+            yield from self._patch(change, stored_placeholders)
+        except UnexpectedStatusCodeException as error:
+            if not (self.request.creates and (error.status_code == 404 or is_tenant_missing(str(error)))):
+                raise
+            yield from self._check_missing(change.body, error.response)
+            return False
+        return True
+
+    def check(self, change: Change) -> Flow[bool]:
+        """Do a dry run of `apply`: return True if an upsert would create the object, and False if the object exists.
+
+        Raises the errors that can be detected without a write, for example if the object is missing without `upsert`.
+        """
+        change = yield from self.locate(change)
+        body = yield from self._checked("bulk patch", change.body, change)
+        encode_json(change.whole_body, "changes")
+        response = yield self._head(body)
+        if response.status_code in EXISTS and (yield from self._make_room(change, dry_run=True)):
+            return True
+        is_missing = self._is_missing(body, response)
+        if is_missing and self.request.creates:
+            yield from self._check_missing(body, response)
+            self.creation(change)
+        else:
+            action = f"Update object {body['id']}"
+            if is_missing:
+                action += ", which does not exist"
+            expect(response, action, *EXISTS)
+        return is_missing
+
+    def _check_missing(self, body: JsonObject, response: HasStatusAndBody) -> Flow[None]:
+        """Raise `ClassNotLoadedError` if the server returned 404 for an object that does exist.
+
+        A node that is starting can return such a 404. It would also let the upsert overwrite the existing object.
+        """
+        if response.status_code != 404 or not self.exists_after_all:
+            return
+        exists = yield from self.exists_after_all(body["class"], body.get("tenant"), body["id"])
+        if exists:
+            raise ClassNotLoadedError.of(body["class"], response)

@@ -1,0 +1,1 @@
+"""What happens to converted rows before a sink gets them. `row_steps` has the order."""

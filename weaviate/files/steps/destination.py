@@ -1,0 +1,213 @@
+"""The class and tenant that rows go to, and the chunks of converted rows that the steps pass on."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.definitions import ABOUT
+from weaviate._core.uuids import derived_uuid
+from weaviate._server.catalog import look_up_class
+from weaviate.batch.results import FailedItem
+from weaviate.files.plan.row_reader import Entry, RowReader
+from weaviate.files.rows import ASSIGNED_ID, Part, detached
+from weaviate.files.values.empty_values import is_empty
+from weaviate.types import JsonObject, is_mapping, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Mapping, Sequence
+
+    from weaviate.connect.flow import Flow
+    from weaviate.files.plan.import_plan import ImportPlan
+    from weaviate.files.plan.plan_maker import PlanMaker
+    from weaviate.files.plan.row_uuids import Spellings
+
+
+class Destination:
+    """A class and tenant that rows are written to, with the plan and the reader for these rows.
+
+    An import has one destination, unless it reads a file of failed objects, which name their own class and tenant.
+    `knows_class`: True if the class has been looked up. `may_have_objects`: True if the look-up found that the class
+    exists or may exist.
+    """
+
+    def __init__(self, maker: PlanMaker, *, knows_class: bool, may_have_objects: bool) -> None:
+        self.maker = maker
+        self.class_name = maker.plan.request.class_name
+        self.tenant = maker.plan.request.tenant
+        self.knows_class = knows_class
+        self.may_have_objects = may_have_objects
+        self.reader = RowReader(maker.plan)
+        self.seen: set[Any] = set()
+        """All columns of the plan, including those that have had no value so far."""
+        self.planned: set[Any] = set()
+        """The columns whose targets are decided."""
+        self._empty = set[str]()  # columns that are planned again when they get a value with content
+        self.renumbers = False
+        """True if rows with the same `id` get different uuids, because the user has not named `id` as the key."""
+        self.was_empty = False
+        """True if a sample has shown that the class or tenant had no objects."""
+        self.spellings: Spellings | None = None
+        """Set if uuids are derived and the class may have objects, which may be stored under other uuids."""
+
+    @property
+    def plan(self) -> ImportPlan:
+        """The newest plan."""
+        return self.maker.plan
+
+    def fetch_class(self) -> Flow[None]:
+        """Look up the class and plan with it, unless that was already done."""
+        if not self.knows_class:
+            found = yield from look_up_class(self.class_name)
+            self.knows_class = True
+            self.may_have_objects = found.may_exist
+            self.maker.use_late_class(found.definition)
+
+    def use_spellings(self, spellings: Spellings, *, was_empty: bool) -> None:
+        """Record what a sample of the stored objects has shown."""
+        self.spellings = spellings
+        self.was_empty = was_empty
+
+    def covers(self, part: Part) -> bool:
+        """Return True if the rows can be read with the plan as it is. False means that the plan must be extended."""
+        planned = self.planned
+        # A string may need a conversion, which only the class definition shows.
+        if not self.knows_class and self.plan.layout.is_stream and _has_strings(part):
+            return False
+        if part.types and planned.issuperset(part.types):
+            return True
+        for row in part.rows:
+            if row.__class__ is dict and not planned.issuperset(row):
+                for name in row.keys() - planned:
+                    has_value = not is_empty(row[name]) if name in self._empty else row[name] is not None
+                    if isinstance(name, str) and (has_value or name not in self.seen):
+                        return False
+        return True
+
+    def follow_plan(self, *, is_final: bool) -> None:
+        """Create a new reader, and update the sets of columns. Without `is_final`, the next rows are planned again."""
+        plan = self.plan
+        sees_class = self.knows_class and (plan.definition is not None or not self.may_have_objects)
+        self.reader = RowReader(plan, plan.inferred if sees_class else (), self.spellings)
+        self.seen = set(plan.columns)
+        self.planned = {
+            name for name, column in plan.columns.items() if column.first is not None or plan.layout.has_cells
+        }
+        self._empty = plan.empty_columns() if plan.layout.is_cut else set[str]()
+        self.planned = self.planned - self._empty if is_final else set()
+        self.renumbers = plan.derives_uuids and plan.request.uuid is None
+
+
+@dataclass(slots=True)
+class ReadPart:
+    """A chunk of consecutive rows after their conversion to objects, with one entry for each of its rows.
+
+    `numbers`: the index of each row in the whole source, starting at 0.
+    `repeats`: for each row, the number of earlier rows with the same uuid. It is filled only if the rows may have
+    cross-references.
+    `empty_keys`: the `numbers` of the rows whose key is "". Their uuids depend on their order.
+    `new_uuids`: uuids that are known to have no object yet.
+    `older`: other uuids under which the class may have the rows, by position, until they are looked up.
+    `stored`: the whole objects that the rows replace, by uuid, if they were read for the client's `embed`.
+    `is_unchanged`: True if all rows equal their stored objects, and need no request.
+    """
+
+    destination: Destination
+    part: Part
+    entries: list[Entry]
+    numbers: Sequence[int]
+    repeats: Sequence[int] = ()
+    empty_keys: Collection[int] = ()
+    new_uuids: Collection[str] = ()
+    older: dict[int, list[str]] = field(default_factory=dict[int, list[str]])
+    stored: Mapping[str, JsonObject] | None = None
+    is_unchanged: bool = False
+
+    def change(self, position: int, values: Any, uuid: str, vector: Any) -> None:
+        """Replace the entry of a row."""
+        self.entries[position] = values, uuid, vector
+
+    def fail(self, position: int, error: Exception) -> None:
+        """Put an error in place of a row's properties."""
+        self.change(position, error, self.entries[position][1], None)
+
+    def renumber(self, position: int, earlier: int) -> None:
+        """Give a separate uuid to a row whose `id` this many `earlier` rows have.
+
+        Rows are counted within one import, or one partition of Dask or Spark. So a later import replaces the objects.
+        """
+        values, uuid, vector = self.entries[position]
+        self.change(position, values, derived_uuid(earlier + 1, f"{uuid}/"), vector)
+        if position in self.older:
+            self.older[position] = [derived_uuid(earlier + 1, f"{each}/") for each in self.older[position]]
+
+    def detach_last_row(self) -> None:
+        """Copy the last row, because a generator may reuse its values. `RowGroups` has copied the others."""
+        self.entries[-1:] = [(detached(values), uuid, detached(vector)) for values, uuid, vector in self.entries[-1:]]
+
+    def given_up(self, reason: str) -> ReadPart:
+        """Return a chunk in which all these rows have failed."""
+        failures = [(InterruptedError(reason), "", None)] * len(self.numbers)
+        return ReadPart(self.destination, self.part, list[Entry](failures), self.numbers)
+
+    def select(self, pick: Callable[[Sequence[Any]], Any]) -> ReadPart:
+        """Return the chunk with some of its rows. `pick` takes a sequence with a value for each row, and cuts it."""
+        part = replace(
+            self.part,
+            rows=pick(self.part.rows),
+            lines=pick(self.part.lines),
+            items=pick(self.part.items),
+            originals=pick(self.part.originals),
+        )
+        return replace(
+            self, part=part, entries=pick(self.entries), numbers=pick(self.numbers), repeats=pick(self.repeats)
+        )
+
+    def removed_properties(self, position: int) -> list[str]:
+        """Return the properties that a row of an update removes: those that the source gives as None.
+
+        An empty cell of a table and the text that `null=` names are read as None too, but they remove nothing. That
+        includes the cells of a single row of pandas, and its `NaT` in a dict.
+        """
+        plan = self.destination.plan
+        item = self.part.items[position] if self.part.items else None
+        is_pandas_row = hasattr(item.__class__, "iloc")
+        if is_pandas_row or not plan.layout.has_removals:
+            return []
+        row = plan.edits.with_moved_values(self.part.original_row(position))
+        places = self.destination.reader.properties
+        removed = [name for name in places if name in row and row[name] is None and not _was_nat(item, name)]
+        return [place for name in removed if (place := places[name])]
+
+
+def refused_row(read: ReadPart, position: int, error: Exception, *, is_command: bool) -> FailedItem:
+    """Return the `FailedItem` for a row that can't be sent. Its payload has the row as the source gave it."""
+    destination = read.destination
+    part = read.part
+    uuid = read.entries[position][1]
+    index = read.numbers[position]
+    line = part.lines[position] if part.lines else None
+    given = part.items[position] if part.items else destination.reader.readable(part.original_row(position))
+    if not is_command:
+        kind = "ValueError" if isinstance(error, ValueError) else type(error).__name__
+        place = f"line {line}: " if line else ""
+        reason = f"objects[{index}] can't be sent: {kind}: {place}{error}"
+    else:
+        reason = str(error)
+        if is_object(given):
+            about: JsonObject = given[ABOUT] if is_object(given.get(ABOUT)) else {}
+            assigned = {ASSIGNED_ID: uuid} if uuid and (destination.renumbers or index in read.empty_keys) else {}
+            given = given | {ABOUT: about | assigned | {"error": reason}}
+    name = destination.class_name
+    payload = {"class": destination.class_name, "properties": given}
+    return FailedItem("object", name, uuid, destination.tenant, payload, reason, None, 0, False, index, line)
+
+
+def _was_nat(item: object, name: str) -> bool:
+    """Return True if a value that was read as None is pandas' `NaT` in the user's dict. Its class is a `datetime`."""
+    return is_mapping(item) and isinstance(item.get(name), datetime)
+
+
+def _has_strings(part: Part) -> bool:
+    return str in {value.__class__ for row in part.rows if row.__class__ is dict for value in row.values()}

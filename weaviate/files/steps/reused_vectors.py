@@ -1,0 +1,274 @@
+"""Compares the rows of a repeated import with their stored objects, so that only changes are embedded and written."""
+
+from __future__ import annotations
+
+import math
+import struct
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from functools import partial
+from itertools import compress
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import orjson
+
+from weaviate._core.arguments import get_vector, has_rows
+from weaviate._core.definitions import ABOUT, UNNAMED, omit, replication_factor, section
+from weaviate._core.objects import ObjectContent, differences, vector_argument, vector_column, vector_fields, vectors_of
+from weaviate._server.patience import may_pass
+from weaviate.connect.encoding import encode_json
+from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes
+from weaviate.data.objects import typed_object
+from weaviate.files.import_report import ROW_ERRORS, Note
+from weaviate.types import is_mapping
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+
+    from weaviate._server.declared_vectors import DeclaredVector
+    from weaviate.connect.flow import Flow
+    from weaviate.files.steps.destination import ReadPart
+    from weaviate.files.steps.job_context import JobContext
+    from weaviate.types import JsonObject
+
+
+def row_vectors(own: Any) -> JsonObject:
+    """Return the vectors of an entry by name."""
+    if own is None:
+        return {}
+    return dict(own) if is_mapping(own) else {UNNAMED: own}
+
+
+@dataclass(slots=True)
+class _Row:
+    """A valid row, and the object that it replaces.
+
+    * `texts`: the text of each declared vector that the row lacks, unless that text is blank.
+    * `found`: the vectors that need no further call of the model. They may be packed as bytes.
+    * `kept`: the names of those among them that the row's own object has already.
+    """
+
+    read: ReadPart
+    position: int
+    stored: JsonObject | None
+    texts: dict[str, str]
+    found: JsonObject = field(default_factory=dict[str, Any])
+    kept: set[str] = field(default_factory=set[str])
+
+    def take_vectors(self) -> None:
+        """Add the found vectors to the row's entry."""
+        if self.found:
+            values, uuid, own = self.read.entries[self.position]
+            vectors = row_vectors(own) | {name: as_numbers(vector) for name, vector in self.found.items()}
+            self.read.change(self.position, values, uuid, vector_argument(vectors))
+
+
+class VectorReuse:
+    """Gives rows the stored vectors of their texts, and finds the rows that need no write."""
+
+    def __init__(self, job: JobContext) -> None:
+        self._job = job
+        self._vectors = list(job.request.given_vectors.declared.values())
+        self._can_check_index = True
+
+    def compare(self, parts: Sequence[ReadPart], *, may_leave_out: bool) -> Flow[list[ReadPart]]:
+        """Return the rows of one lookup in their order. Those that equal their objects are in parts of their own."""
+        rows = [row for read in parts for row in self._rows_of(read)]
+        for vector in self._vectors:
+            yield from _find_vectors(vector, rows)
+        unchanged = [row for row in rows if self._is_unchanged(row)] if may_leave_out and self._needs_no_write else []
+        if unchanged and not (yield from self._is_indexed(rows)):
+            unchanged = []  # only the row's write closes a gap, and its neighbors may lack their links
+        numbers = {row.read.numbers[row.position] for row in unchanged}
+        for row in rows:
+            if row.read.numbers[row.position] not in numbers:
+                row.take_vectors()
+        return [part for read in parts for part in _split(read, [number in numbers for number in read.numbers])]
+
+    def _rows_of(self, read: ReadPart) -> Iterator[_Row]:
+        if read.stored is None:
+            return
+        for position, (values, uuid, own) in enumerate(read.entries):
+            if not isinstance(values, Exception):
+                given = row_vectors(own)
+                try:
+                    texts = {each.name: each.text(values) for each in self._vectors if each.found_in(given) is None}
+                except TypeError:  # the queue for `Embed` fails this row
+                    continue
+                yield _Row(read, position, read.stored.get(uuid), {name: it for name, it in texts.items() if it})
+
+    @property
+    def _needs_no_write(self) -> bool:
+        """False if an equal row must renew a time to live, reach a replica that was not read, or call an `Embed`."""
+        definition = self._job.main.plan.definition or {}
+        given = self._job.request.given_vectors
+        expires = section(definition, "objectTtlConfig").get("enabled")
+        return not expires and replication_factor(definition) == 1 and given.embeds.keys() == given.declared.keys()
+
+    def _is_unchanged(self, row: _Row) -> bool:
+        """Return True if writing a row would leave its object as it is. An earlier row with its key may change that."""
+        read, stored = row.read, row.stored
+        if stored is None or len(row.kept) < len(row.texts) or (read.repeats and read.repeats[row.position]):
+            return False
+        values, _, own = read.entries[row.position]
+        kept_names = [name for each in self._vectors if each.name in row.kept for name in each.names]
+        other_vectors = omit(vectors_of(stored), *kept_names)
+        if own is None and not other_vectors and _are_identical(values, stored["properties"]):  # the usual case
+            return True
+        with suppress(*ROW_ERRORS):  # the row fails when it is sent
+            vectors = {name: get_vector(each) for name, each in row_vectors(own).items() if each is not None}
+            wanted = {"properties": orjson.loads(encode_json(values, "properties")), **vector_fields(vectors)}
+            old = ObjectContent(stored["properties"], {name: as_numbers(it) for name, it in other_vectors.items()})
+            return not differences(ObjectContent.of(wanted), old, read.destination.plan.definition or {})
+        return False
+
+    def _is_indexed(self, rows: Sequence[_Row]) -> Flow[bool]:
+        """Return True if no killed run has left one of the objects out of an index. A failed check proves nothing."""
+        job = self._job
+        objects = {row.stored["id"].lower(): row.stored for row in rows if row.stored and vectors_of(row.stored)}
+        if not (objects and checks_indexes(job.connection)):
+            return True
+        if not self._can_check_index:
+            return False
+        main = job.main
+        gaps = IndexGaps(job.connection, main.class_name, main.tenant, "import", definition=main.plan.definition)
+        any_vectors = {name: as_numbers(each) for name, each in vectors_of(next(iter(objects.values()))).items()}
+        try:
+            return not (yield from gaps.has_any(list(objects), any_vectors))
+        except CHECK_ERRORS as error:
+            self._can_check_index = may_pass(error)
+            return False
+
+
+def _find_vectors(vector: DeclaredVector, rows: Sequence[_Row]) -> Flow[None]:
+    """Find a vector for each row that lacks it. Any object with its text will do: a new paragraph shifts later keys."""
+    name = vector.name
+    lacking = [row for row in rows if name in row.texts]
+    wanted = {row.texts[name] for row in lacking}
+    own = {id(row): each for row in rows if (each := _stored_text(vector, row.stored)) and each.text in wanted}
+    if not own:
+        return
+    is_same_model, computed = yield from check_model(vector, list(own.values()))
+    by_text: Mapping[str, Any] = {each.text: each.vector for each in own.values()} if is_same_model else computed
+    for row in lacking:
+        text = row.texts[name]
+        if is_same_model and (stored := own.get(id(row))) and stored.text == text:
+            row.found[name] = stored.vector
+            row.kept.add(name)
+        elif by_text.get(text):
+            row.found[name] = by_text[text]
+
+
+def _stored_text(vector: DeclaredVector, item: JsonObject | None) -> StoredText | None:
+    """Return the text and the vector of a stored object, if it has both."""
+    if item is None:
+        return None
+    text, numbers = vector.text(item["properties"]), vector.found_in(vectors_of(item))
+    return StoredText(text, numbers, int(item.get("lastUpdateTimeUnix", 0))) if text and numbers else None
+
+
+def _are_identical(values: JsonObject, stored: JsonObject) -> bool:
+    """Return True if properties are equal without a conversion. For Python, True equals 1."""
+    return values == stored and all(type(value) is type(stored[name]) for name, value in values.items())
+
+
+def _split(read: ReadPart, is_unchanged: Sequence[bool]) -> Iterator[ReadPart]:
+    """Yield the unchanged rows of a chunk, and then the others."""
+    if all(is_unchanged):
+        yield replace(read, stored=None, is_unchanged=True)
+    elif any(is_unchanged):
+        yield replace(read.select(partial(_pick, is_unchanged)), stored=None, is_unchanged=True)
+        yield replace(read.select(partial(_pick, [not each for each in is_unchanged])), stored=None)
+    else:
+        yield replace(read, stored=None)
+
+
+def _pick(flags: Sequence[bool], column: Sequence[Any]) -> list[Any]:
+    return list(compress(column, flags))
+
+
+def drop_unnamed_columns(job: JobContext, read: ReadPart, declared: Iterable[DeclaredVector]) -> None:
+    """Remove the declared vectors from a chunk, unless `vector=` names them. They may be of a former text or model."""
+    if job.request.vector is not None or not read.destination.reader.vector_columns:
+        return
+    names = [name for vector in declared for name in vector.names]
+    for position, (values, uuid, own) in enumerate(read.entries):
+        vectors = {name: vector for name, vector in row_vectors(own).items() if vector is not None}
+        kept = omit(vectors, *names)
+        if len(kept) < len(vectors):
+            read.change(position, values, uuid, vector_argument(kept))
+            if not (read.part.items and typed_object(read.part.items[position])):  # `vector=` can't name its vectors
+                job.say(_note(read, vectors))
+
+
+def _note(read: ReadPart, names: Collection[str]) -> Note:
+    """Return the note with the argument that names all of a row's vectors."""
+    known = read.destination.reader.vector_columns
+    columns = {name: known.get(name, vector_column(name)).removeprefix(f"{ABOUT}.") for name in sorted(names)}
+    text = (
+        "the rows have vectors, but embed= computes them anew. If they come from that model and these texts, "
+        "save the embeddings by naming their columns"
+    )
+    return Note(text, "vector", columns[UNNAMED] if columns.keys() == {UNNAMED} else columns)
+
+
+_ROUNDING = 0.03
+"""The share of its length by which a vector may differ without a reason. 16-bit floats stay below that."""
+
+
+class StoredText(NamedTuple):
+    """The text of a stored object, and its vector, which may be packed as bytes."""
+
+    text: str
+    vector: Any
+    update_time: int
+
+
+class Verdict(NamedTuple):
+    """The result of a check. `computed` has the vectors that it has paid for, by their texts."""
+
+    is_same_model: bool
+    computed: dict[str, list[Any]]
+
+
+def check_model(vector: DeclaredVector, stored: Sequence[StoredText]) -> Flow[Verdict]:
+    """Embed up to three of the stored texts again, and compare their vectors.
+
+    People change their model and repeat the import, and nothing is stored about the model. The result is not
+    remembered, because an interrupted change leaves a class with the vectors of both models.
+
+    The oldest write shows a former model, even if other objects already have the new one. The newest write shows a
+    program that changes texts without `embed`. The longest text shows another limit of tokens.
+    """
+    by_time = sorted(stored, key=lambda each: each.update_time)
+    sample = [by_time[0], by_time[-1], max(by_time, key=lambda each: len(each.text))]
+    first = yield from vector.compute(each.text for each in sample)
+    difference = max(_difference(as_numbers(each.vector), first[each.text]) for each in sample)
+    if difference <= _ROUNDING:
+        return Verdict(is_same_model=True, computed=first)
+    # A quantized model differs from itself by up to 20% in another batch. So measure that noise, in a full batch.
+    texts = list(dict.fromkeys(each.text for each in [*sample, *by_time]))[: vector.embed.batch_size]
+    if len(texts) <= len(first) or math.isinf(difference):
+        return Verdict(is_same_model=False, computed=first)
+    second = yield from vector.compute(texts)
+    noise = max(_difference(first[text], second[text]) for text in first)
+    return Verdict(is_same_model=difference <= 2 * noise < math.inf, computed=second)
+
+
+def as_numbers(vector: Any) -> list[Any]:
+    """Return a stored vector or multi-vector as lists of numbers. `read_floats` would load numpy to shorten them."""
+    if isinstance(vector, bytes):
+        return list(struct.unpack(f"<{len(vector) // 4}f", vector))
+    return list(map(as_numbers, vector)) if isinstance(vector[0], bytes) else list(vector)
+
+
+def _difference(old: list[Any], new: list[Any]) -> float:
+    """Return the distance of two vectors or multi-vectors, as a share of the length of the first."""
+    old, new = _flat(old), _flat(new)
+    if not old or len(old) != len(new):
+        return math.inf
+    return math.dist(old, new) / (math.hypot(*old) or 1)
+
+
+def _flat(vector: list[Any]) -> list[float]:
+    return [number for row in vector for number in row] if has_rows(vector) else vector

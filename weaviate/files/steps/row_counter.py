@@ -1,0 +1,209 @@
+"""Numbers the rows of an import, and counts those that repeat a key, lack a key or fail."""
+
+from __future__ import annotations
+
+import sys
+from array import array
+from collections import Counter, defaultdict
+from dataclasses import dataclass, field, replace
+from itertools import compress
+from operator import itemgetter
+from typing import TYPE_CHECKING, Literal
+
+from weaviate.batch.results import SkippedRow
+from weaviate.files.import_report import CompactCounter
+from weaviate.files.steps.destination import ReadPart
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    from weaviate.files.import_report import UuidCounter
+    from weaviate.files.plan.row_reader import Converted
+    from weaviate.files.rows import Part
+    from weaviate.files.steps.destination import Destination
+    from weaviate.files.steps.job_context import JobContext
+
+_UUID_OF = itemgetter(1)
+
+LISTED_SKIPS = 1000
+"""The maximum number of skipped rows that a result lists. The count includes all skipped rows."""
+
+
+class RowCounter:
+    """Keeps the row counts of an import in `tally`.
+
+    `shared` counts uuids across parallel imports of the same data, such as Ray tasks.
+    """
+
+    def __init__(self, job: JobContext, shared: UuidCounter | None) -> None:
+        self.tally = ImportCounts()
+        self._job = job
+        self._shared = shared
+        self._counter = CompactCounter()
+        self._replaced = ReplacedRows(shared)
+        self.numbered = 0
+
+    def numbers_of(self, part: Part) -> range:
+        """Assign the import's next row indexes to a chunk of rows, and return the indexes."""
+        self.numbered += len(part.rows)
+        return range(self.numbered - len(part.rows), self.numbered)
+
+    def count_read(self, part: Part) -> None:
+        """Count the rows of a chunk as read, and the lines that its source has skipped."""
+        self.tally.read += len(part.rows)
+        if part.skipped:
+            self.tally.skip(part.skipped)
+
+    def count_existing(self, rows: int) -> None:
+        """Count rows as skipped because their objects exist."""
+        self.tally.skipped += rows
+
+    def end_early(self, accepted: int) -> None:
+        """Count only the rows with a result as read, and not the one that has stopped the import."""
+        self.tally.read = accepted + self.tally.failed + self.tally.skipped
+
+    def number(self, destination: Destination, part: Part, converted: Converted) -> ReadPart:
+        """Number a converted chunk, separate the rows that must not replace each other, and count blank keys."""
+        entries, older, keyless, unnumbered = converted
+        numbers = self.numbers_of(part)
+        read = ReadPart(destination, part, entries, numbers, older=older)
+        if keyless or unnumbered:
+            empty = sorted(unnumbered)
+            keys = self._keys_of(read)
+            self._renumber(read, [f"empty/{keys[position]}" for position in empty], empty)
+            self.tally.lack_keys([numbers[position] for position in sorted([*keyless, *empty])])
+            read = replace(read, empty_keys={numbers[it] for it in empty}, new_uuids={entries[it][1] for it in keyless})
+        if destination.renumbers:
+            self.tally.renumbered += self._renumber(read, self._keys_of(read), range(len(entries)))
+        return read
+
+    def with_repeats(self, read: ReadPart) -> ReadPart:
+        """Record the final uuids of a chunk of rows, to count the rows that replace earlier rows."""
+        destination = read.destination
+        if not destination.renumbers:
+            keys = self._keys_of(read)
+            self._replaced.add(keys)
+            if destination.reader.references or destination is not self._job.main or self._job.request.declared:
+                return replace(read, repeats=self._counter.add(keys))
+        return read
+
+    def _keys_of(self, read: ReadPart) -> list[str]:
+        """Return the key that identifies each row's object when duplicates are counted."""
+        destination = read.destination
+        keys = list(map(_UUID_OF, read.entries))
+        if destination is self._job.main:
+            return keys
+        return [uuid and self._key(destination.class_name, destination.tenant, uuid) for uuid in keys]
+
+    def _renumber(self, read: ReadPart, keys: Sequence[str], positions: Sequence[int]) -> int:
+        """Give a separate uuid to each row at `positions` whose key an earlier row has. Return the number of these."""
+        counts = (self._shared or self._counter).add(keys) if keys else []
+        renumbered = 0
+        for position, count in compress(zip(positions, counts, strict=True), counts):
+            if read.entries[position][1]:
+                renumbered += 1
+                read.renumber(position, count)
+        return renumbered
+
+    def final_tally(self) -> ImportCounts:
+        """Return the row counts, with `replaced` filled in. Call this after the last row."""
+        self.tally.replaced = self._replaced.total()
+        return self.tally
+
+    def _key(self, class_name: str, tenant: str | None, uuid: str) -> str:
+        """Return the uuid, prefixed with the class and the tenant if they are not the import's own."""
+        is_main = (class_name, tenant) == (self._job.main.class_name, self._job.main.tenant)
+        return uuid if is_main else f"{class_name}/{tenant}/{uuid}"
+
+    def count_failures(self, objects: Sequence[tuple[str, str | None, str]]) -> None:
+        """Count rows as failed. Each row is given as its class, tenant and uuid.
+
+        A failed row counts neither as replacing another row nor as being replaced.
+        """
+        self.tally.failed += len(objects)
+        job = self._job
+        if objects and not job.main.renumbers and (job.main.reader.uuids.has_key or job.other_destinations):
+            self._replaced.add([self._key(*each) for each in objects if each[2]], -1)
+
+
+class ReplacedRows:
+    """Counts the rows that are overwritten by a later row with the same uuid.
+
+    It collects hashes and compares them at the end, which takes a fifth of the time of a `UuidCounter`. If several
+    imports work on the same data, as the write tasks of Ray do, it uses their `shared` counter instead.
+    """
+
+    def __init__(self, shared: UuidCounter | None) -> None:
+        self._counter = shared or (CompactCounter() if sys.hash_info.width < 64 else None)
+        self._counted = 0
+        self._hashes: defaultdict[int, array[int]] = defaultdict(lambda: array("q"))
+        self._failed: defaultdict[int, array[int]] = defaultdict(lambda: array("q"))
+
+    def add(self, uuids: Iterable[str], step: Literal[1, -1] = 1) -> None:
+        """Record the uuids of rows. A `step` of -1 takes back rows that failed. Empty uuids are ignored."""
+        if self._counter:
+            counts = self._counter.add(list(filter(None, uuids)), step)
+            self._counted += step * sum(max(count, count + step) > 1 for count in counts)
+            return
+        groups = self._hashes if step == 1 else self._failed
+        for number in map(hash, filter(None, uuids)):
+            groups[number & 0xFF].append(number)
+
+    def total(self) -> int:
+        """Return the number of rows that a later row has replaced."""
+        total = self._counted
+        for group, hashes in self._hashes.items():
+            if len(set(hashes)) < len(hashes):
+                stored = Counter(hashes) - Counter(self._failed[group])
+                total += stored.total() - len(stored)
+        return total
+
+
+@dataclass(slots=True)
+class ImportCounts:
+    """The row counts of an import.
+
+    `renumbered` counts the rows that got a separate uuid because an earlier row has the same `id`. `without_key` counts
+    the rows whose key is blank.
+    """
+
+    read: int = 0
+    failed: int = 0
+    skipped: int = 0
+    replaced: int = 0
+    renumbered: int = 0
+    skipped_rows: list[SkippedRow] = field(default_factory=list[SkippedRow])
+    without_key: int = 0
+    rows_without_key: list[int] = field(default_factory=list[int])
+
+    def lack_keys(self, rows: Sequence[int]) -> None:
+        """Record the indexes of rows whose key is blank."""
+        self.without_key += len(rows)
+        self.rows_without_key += rows[: LISTED_SKIPS - len(self.rows_without_key)]
+
+    def skip(self, rows: Sequence[SkippedRow]) -> None:
+        """Count rows as read and skipped."""
+        self.read += len(rows)
+        self.skipped += len(rows)
+        self.skipped_rows += rows[: LISTED_SKIPS - len(self.skipped_rows)]
+
+    def remarks(self) -> list[str]:
+        """Return messages about the rows that were skipped, had no key, had a duplicate `id`, or were replaced."""
+        lines: dict[str, list[str]] = {}
+        for line, reason in self.skipped_rows:
+            lines.setdefault(reason, []).append(str(line))
+        remarks: list[str] = []
+        for reason, numbers in lines.items():
+            noun = "lines" if len(numbers) > 1 else "line"
+            more = " and more" if len(numbers) > 5 else ""
+            remarks.append(f"skipped {noun} {', '.join(numbers[:5])}{more}: {reason}")
+        if self.without_key:
+            remarks.append(
+                f"rows whose key is empty: {self.without_key:,}. The first is row {self.rows_without_key[0] + 1:,}. "
+                "Each import stores a row again if its key is None or an empty cell. To prevent that, give it a key"
+            )
+        if self.renumbered:
+            remarks.append(f"rows that repeat the id of an earlier row, and got their own uuid: {self.renumbered:,}")
+        if self.replaced:
+            remarks.append(f"rows that were replaced by a later row with the same uuid: {self.replaced:,}")
+        return remarks

@@ -1,0 +1,268 @@
+"""Holds back the rows of an import that may harm a stored object, reads these objects, and asks the rules for writes.
+
+A refusal stops the import, and not only its row: the rows of one source have the same mistake.
+"""
+
+from __future__ import annotations
+
+import time
+from collections import deque
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from weaviate._core.arguments import count_text
+from weaviate._core.definitions import has_several_shards, properties_by_name, reference_targets
+from weaviate._core.error_causes import Cause, cause_of
+from weaviate._core.objects import vectors_of
+from weaviate._core.uuids import PackedUuids
+from weaviate._server.error_texts import is_tenant_missing
+from weaviate._write import marks, rules
+from weaviate._write.imported_rows import unreadable
+from weaviate._write.write import Refusal
+from weaviate.data.expired_objects import ExpiringClass
+from weaviate.data.tenant_list import TenantPager
+from weaviate.exceptions import WeaviateBaseError
+from weaviate.files.rows import PART_BYTES, SURVEYED_ROWS, size_of
+from weaviate.files.steps.doubtful_rows import DoubtfulRows, has_dumped_uuids, has_implied_key
+from weaviate.files.steps.uuid_look_up import is_unanswerable
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator
+
+    from weaviate._write.imported_rows import ImportedRow
+    from weaviate._write.write import Target
+    from weaviate.connect.flow import Flow
+    from weaviate.files.steps.destination import ReadPart
+    from weaviate.files.steps.job_context import JobContext
+    from weaviate.files.steps.stored_values import Found
+
+_WAITING_SECONDS = 1.0
+_REUSE_SECONDS = 10.0
+"""The same with `embed`, where each lookup pays for a check of the model."""
+_HELD_BYTES = 4 * PART_BYTES
+
+_IN_A_SYNC = "An update takes no delete_missing, so a sync keeps such a value only if its rows have it"
+
+
+class StoredRows:
+    """The stage that holds rows back until their objects were read. It comes before `Embed`, which costs money.
+
+    In a rehearsal, the rows that pass are not written.
+    """
+
+    def __init__(self, job: JobContext, pass_on: Callable[[ReadPart], None], *, is_rehearsal: bool) -> None:
+        request = job.request
+        self.is_due = False
+        """True if `check` should run now."""
+        self._is_on = request.if_exists != "skip" and not request.patches
+        self._is_rehearsal = is_rehearsal
+        self._job = job
+        self._pass_on = pass_on
+        self._finder: DoubtfulRows | None = None
+        self._held: deque[ReadPart] = deque()
+        self._doubtful: list[ImportedRow] = []
+        self._passed = PackedUuids()
+        self._rows = self._bytes = 0
+        self._deadline = 0.0
+        self._is_empty: bool | None = None
+        self._refusal: Refusal | None = None
+
+    @property
+    def _applies(self) -> bool:
+        main = self._job.main
+        is_empty = self._is_empty or (main.was_empty and self._trusts_lists)
+        may_replace = self._job.request.if_exists == "replace" and main.reader.uuids.has_key
+        return self._is_on and main.may_have_objects and not (is_empty or may_replace)
+
+    @property
+    def _trusts_lists(self) -> bool:
+        """False if a list may be empty only because a replica is stale, or a shard is away."""
+        main = self._job.main
+        return not (self._job.look_up.level_for(main) or has_several_shards(main.plan.definition or {}))
+
+    def leave_to_rehearsal(self) -> bool:
+        """Return True if another run must check all rows before the first write. This stage then checks none.
+
+        The ways out of some refusals give the rows other uuids, which would store the first rows twice.
+        """
+        job = self._job
+        layout = job.layout
+        if layout.is_cut or layout.is_stream or job.request.has_functions or not self._applies:
+            return False
+        if not (has_implied_key(job.main.plan) or has_dumped_uuids(job.main)):
+            return False
+        is_short = layout.count is not None and layout.count <= SURVEYED_ROWS
+        if is_short and not (job.path and Path(job.path).stat().st_size > PART_BYTES):
+            return False  # all its rows are held at once
+        self._is_on = False
+        return True
+
+    def add(self, read: ReadPart) -> None:
+        """Pass on a chunk of rows, or hold it back."""
+        # The rows of a backup have other destinations. They are meant to replace what was stored since.
+        if read.destination is self._job.main and self._applies:
+            self._doubtful += self._doubts_about(read)
+        if self._doubtful or self._held or self._may_reuse(read):
+            self._hold(read)
+        else:
+            self._release(read)
+
+    def _may_reuse(self, read: ReadPart) -> bool:
+        """Return True if the objects of these rows may have vectors that the client's `embed` would compute again."""
+        main, request = self._job.main, self._job.request
+        if not request.given_vectors.declared or request.if_exists == "skip" or self._is_rehearsal:
+            return False
+        has_objects = main.may_have_objects and not (self._is_empty or main.was_empty)
+        return read.destination is main and has_objects and main.reader.uuids.has_key and bool(main.plan.definition)
+
+    def _doubts_about(self, read: ReadPart) -> Iterator[ImportedRow]:
+        job = self._job
+        if self._finder is None or self._finder.reader is not job.main.reader:  # the plan has changed
+            self._finder = DoubtfulRows(job.main, may_erase="erased-values" in job.connection.accepted)
+        return self._finder.among(read)
+
+    def _hold(self, read: ReadPart) -> None:
+        layout = self._job.layout
+        if read.entries and (layout.is_stream or self._job.request.has_functions):
+            self._detach_last_row(read)
+        if not self._held:
+            self._deadline = time.monotonic() + (_REUSE_SECONDS if self._may_reuse(read) else _WAITING_SECONDS)
+        self._held.append(read)
+        self._rows += len(read.entries)
+        if layout.is_file or layout.is_stream or layout.is_cut:  # other rows are in memory anyway
+            self._bytes += size_of(read.part.rows) if read.part.size is None else read.part.size
+        # The next typed object may refer to a held one, which has no uuid yet.
+        has_target = any(map(self._job.request.may_be_target, read.part.items))
+        is_late = layout.is_stream and time.monotonic() > self._deadline
+        self.is_due |= self._rows >= SURVEYED_ROWS or self._bytes >= _HELD_BYTES or has_target or is_late
+
+    def _detach_last_row(self, read: ReadPart) -> None:
+        values = read.entries[-1][0]
+        read.detach_last_row()
+        if self._doubtful and self._doubtful[-1].values is values:
+            self._doubtful[-1] = replace(self._doubtful[-1], values=read.entries[-1][0])
+
+    def _release(self, read: ReadPart) -> None:
+        if self._applies and read.destination is self._job.main and read.destination.reader.uuids.has_key:
+            with suppress(TypeError, ValueError):  # a row with an invalid uuid fails
+                self._passed.extend([uuid for values, uuid, _ in read.entries if values.__class__ is dict])
+        self._pass_on(read)
+
+    def check(self, *, is_last: bool) -> Flow[None]:
+        """Read the objects of the held rows. Raise `Refusal` if a row would harm one, or else pass the rows on."""
+        if self._refusal:  # the import flushes its rows once more before it ends
+            raise self._refusal
+        if not (self._held and (is_last or self.is_due)):
+            return
+        target = self._job.target_of(self._job.main)
+        reuses = self._may_reuse(self._held[0])
+        try:
+            found = yield from self._read(is_last=is_last, is_whole=reuses)
+            for row in self._doubtful:
+                if row.uuid in found.unclear or (yield from _seems_harmful(target, row, found)):
+                    yield from self._check_alone(target, row)
+        except Refusal as refusal:
+            self._refusal = refusal
+            raise
+        for read in self._take():
+            self._release(
+                replace(read, stored=found.objects) if reuses and read.destination is self._job.main else read
+            )
+
+    def _check_alone(self, target: Target, row: ImportedRow) -> Flow[None]:
+        """Ask the rules with the exact object, as the consistency level of the writes has it."""
+        job = self._job
+        if row.uuid in self._passed:  # the last row of a key wins
+            return
+        expiring = ExpiringClass.of(job.connection, target.tenant, target.level, job.request.given_class)
+        if expiring and not (yield from expiring.has(row.uuid or "")):
+            return
+        row.stored = None
+        try:
+            yield from rules.check(target, row)
+        except Refusal as refusal:
+            if job.request.delete_missing is not None:
+                raise Refusal(f"{refusal}. {_IN_A_SYNC}") from None
+            earlier = self._held[0].numbers[0]
+            if not earlier or row.marks == marks.PARTIAL or self._is_rehearsal or job.is_dry:
+                raise
+            raise Refusal(
+                f"{refusal}. With another uuid=, leave out the first {count_text(earlier, 'row')}, "
+                "which this import has sent"
+            ) from None
+
+    def give_up(self, reason: str) -> Iterator[ReadPart]:
+        """Yield the held rows as failures."""
+        return (read.given_up(reason) for read in self._take())
+
+    def _take(self) -> Iterator[ReadPart]:
+        self._doubtful = []
+        self._rows = self._bytes = 0
+        self.is_due = False
+        while self._held:
+            yield self._held.popleft()
+
+    def _read(self, *, is_last: bool, is_whole: bool) -> Flow[Found]:
+        """Return the objects of the doubtful rows, with the values that are in doubt, or those of all rows whole."""
+        from weaviate.files.steps.stored_values import Found, StoredValues
+
+        job = self._job
+        main = job.main
+        if main.plan.definition is None:
+            raise unreadable(main.class_name, "the key lacks the permission read_collections")
+        rows = self._doubtful
+        vectors = set[str]().union(*(row.lacking_vectors for row in rows))
+        values = StoredValues(job.connection, job.look_up, main, self._properties_in_doubt(), vectors)
+        try:
+            if not is_last and (yield from self._finds_no_objects()):
+                return Found({}, set())
+            if is_whole:
+                return (yield from self._read_whole())
+            return (yield from values.read([row.uuid or "" for row in rows]))
+        except WeaviateBaseError as error:
+            # The first objects may create the tenant. Otherwise they fail, with the right cause.
+            if is_tenant_missing(str(error)) or cause_of(str(error)) is Cause.TENANT_NOT_ACTIVE:
+                return Found({}, set())
+            if not is_unanswerable(error):
+                raise
+            if job.request.if_exists == "replace" or not rows:
+                return Found({}, set())
+            raise unreadable(main.class_name, str(error)) from error
+
+    def _read_whole(self) -> Flow[Found]:
+        from weaviate.files.steps.stored_values import read_whole_objects
+
+        uuids = {uuid for read in self._held for values, uuid, _ in read.entries if values.__class__ is dict}
+        return read_whole_objects(self._job, uuids, {row.uuid or "" for row in self._doubtful})
+
+    def _properties_in_doubt(self) -> set[str]:
+        names = set[str]().union(*(row.lacking_properties for row in self._doubtful))
+        if any(row.marks & marks.IMPLIED_KEY for row in self._doubtful):
+            definition = self._job.main.plan.definition or {}
+            names |= properties_by_name(definition).keys() - reference_targets(definition).keys()
+        return names
+
+    def _finds_no_objects(self) -> Flow[bool]:
+        """Look once whether the class is empty, which saves all later lookups. A sample of keys has shown that too."""
+        main = self._job.main
+        if self._is_empty is None and main.spellings is None and self._trusts_lists:
+            pager = TenantPager(self._job.connection, main.class_name, main.tenant, 1, [])
+            self._is_empty = not (yield from pager.page(""))
+        return bool(self._is_empty)
+
+
+def _seems_harmful(target: Target, row: ImportedRow, found: Found) -> Flow[bool]:
+    """Return True if the rules refuse a row for the values that a query has shown."""
+    stored = found.objects.get(row.uuid or "")
+    if stored is None:
+        return False
+    if row.marks == marks.PARTIAL and not (stored.get("properties") or vectors_of(stored)):
+        return False  # the usual case, for speed: the object has none of the values in doubt
+    row.stored = [stored]
+    try:
+        yield from rules.check(target, row)
+    except Refusal:
+        return True
+    return False

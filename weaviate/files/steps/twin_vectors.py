@@ -1,0 +1,125 @@
+"""Reads the stored objects of rows that may come from an edited export, for the rule in `_write.exported_vectors`."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import TYPE_CHECKING
+
+from weaviate._core.arguments import DEFAULT_VECTOR
+from weaviate._core.definitions import has_only_default_vector, vectorizers
+from weaviate._core.objects import vectors_of
+from weaviate._core.uuids import is_uuid
+from weaviate._server.objects import Pager
+from weaviate._write import marks, rules
+from weaviate._write.exported_vectors import repeated_vectors
+from weaviate._write.write import PATCHES, Write
+from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.files.import_report import ROW_ERRORS, Note
+from weaviate.files.values.column_names import UUID_COLUMN
+from weaviate.types import is_mapping
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
+    from weaviate._write.write import Target
+    from weaviate.connect.flow import Flow
+    from weaviate.files.steps.destination import Destination, ReadPart
+    from weaviate.files.steps.job_context import JobContext
+    from weaviate.types import JsonObject
+
+_PAGE_SIZE = 500
+
+_MAX_MISMATCHES = 100
+"""Comparing stops once this many rows differ from their stored vector and none matches: the rows are not an export."""
+
+
+class TwinVectors:
+    """Drops a row's `vector` if it equals the stored vector but the text changes, so that the server vectorizes."""
+
+    def __init__(self, job: JobContext) -> None:
+        self._job = job
+        self._look_up = job.look_up
+        self._is_export = False
+        self._different = 0
+        self._can_read = True
+
+    def may_be_in(self, read: ReadPart) -> bool:
+        """Return True if a chunk of rows may have an outdated `vector`, so that `drop_outdated` must check it."""
+        return any(True for _ in self._positions(read))
+
+    def _positions(self, read: ReadPart) -> Iterator[int]:
+        """Yield the positions of the rows whose vectors would replace those of a vectorizer."""
+        plan = read.destination.plan
+        reader = read.destination.reader
+        is_implicit = plan.request.vector is None and reader.vector_columns and reader.uuids.has_key
+        may_be_export = self._can_read and (self._is_export or self._different < _MAX_MISMATCHES)
+        if not (is_implicit and may_be_export):
+            return
+        if vectorizers(plan.definition or {}):
+            yield from (place for place, entry in enumerate(read.entries) if entry[2] is not None)
+
+    def drop_outdated(self, parts: Sequence[ReadPart]) -> Flow[None]:
+        """Read the rows' stored objects, and remove each row's vector if it is the old embedding of a changed text.
+
+        If rows look like an export but can't be compared, the user gets a note.
+        """
+        rows = [(read, position) for read in parts for position in self._positions(read)]
+        for destination in dict.fromkeys(read.destination for read, _ in rows):
+            own = [(read, position) for read, position in rows if read.destination is destination]
+            stored = yield from self._read(destination, [read.entries[position][1] for read, position in own])
+            target = self._job.target_of(destination)
+            for read, position in own:
+                if found := stored.get(read.entries[position][1]):
+                    with suppress(*ROW_ERRORS):  # the row fails when it is sent
+                        yield from self._check(target, read, position, found)
+                elif (
+                    _is_twin(read, position)
+                    and (key := destination.plan.columns.get(UUID_COLUMN))
+                    and is_uuid(key.first)
+                ):
+                    self._say_unknown()
+
+    def _read(self, destination: Destination, uuids: list[str]) -> Flow[dict[str, JsonObject]]:
+        """Return the stored objects with their vectors, by uuid.
+
+        Returns {} without a request if the destination can have no objects yet, or if the import has
+        `if_exists="skip"`. Also returns {} if the user lacks the permission to read, and then gives the user a note.
+        """
+        if not destination.may_have_objects or destination.plan.request.if_exists == "skip":
+            return {}
+        try:
+            found = yield from self._look_up.find([(destination, uuids)])
+            pager = Pager(destination.class_name, destination.tenant, _PAGE_SIZE, vectors=self._look_up.listed_vectors)
+            objects = yield from pager.listed(sorted(found[destination]), "vector")
+            return {item["id"]: item for item in objects}
+        except UnexpectedStatusCodeException as error:
+            if error.status_code != 403:
+                raise
+            self._can_read = False
+            if has_only_default_vector(destination.plan.definition):
+                self._say_unknown()
+            return {}
+
+    def _check(self, target: Target, read: ReadPart, position: int, stored: JsonObject) -> Flow[None]:
+        """Let the rules correct the vector of one row."""
+        values, uuid, vector = read.entries[position]
+        removed = dict.fromkeys(read.removed_properties(position) if target.kind in PATCHES else ())
+        write = Write(uuid, removed | values, vector, None, marks.VECTOR_COLUMN, stored=[stored])
+        if not (self._is_export or repeated_vectors(write, stored)):
+            self._different += bool(vectors_of(stored))
+            return
+        self._is_export = True
+        yield from rules.check(target, write)
+        read.change(position, values, uuid, write.vector)
+
+    def _say_unknown(self) -> None:
+        text = (
+            f"vector is stored as the vector {DEFAULT_VECTOR}, so these texts are not embedded. "
+            "If you have changed the texts of an export, drop that column too. Otherwise, name it"
+        )
+        self._job.say(Note(text, "vector", "vector"))
+
+
+def _is_twin(read: ReadPart, position: int) -> bool:
+    """Return True if a row has only an unnamed vector, for a class whose only vector is named `default`."""
+    return has_only_default_vector(read.destination.plan.definition) and not is_mapping(read.entries[position][2])
