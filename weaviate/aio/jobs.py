@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from weaviate.batch.results import ImportResult, UpdateResult
     from weaviate.batch.task_engine import TaskEngine
     from weaviate.connect.connection import AsyncConnection
+    from weaviate.data.object_reader import WriteTargets
     from weaviate.files.jobs.bulk_import import BulkImport
     from weaviate.files.jobs.row_import import RowImport
     from weaviate.files.options.import_request import UpdateArguments
@@ -237,12 +238,11 @@ class AsyncUpdateRun(AsyncJobRun):
             if update.lanes.is_stopped:
                 break
 
-    async def _items(self, update: BulkUpdate) -> AsyncIterator[ReadPart | str]:
-        """Yield the chunks of rows, or the uuids that the filter matches."""
-        if not update.matches:
-            async for item in self.read_rows(self._rows, update.size):
-                yield item
-            return
-        while uuids := await self._connection.run(update.matches.next_uuids()):
+    def _items(self, update: BulkUpdate) -> AsyncIterator[ReadPart | str]:
+        """Return the chunks of rows, or the uuids that the filter matches."""
+        return self._uuids(update.matches) if update.matches else self.read_rows(self._rows, update.size)
+
+    async def _uuids(self, matches: WriteTargets) -> AsyncIterator[str]:
+        while uuids := await self._connection.run(matches.next_uuids()):
             for item in uuids:
                 yield item

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
 from weaviate._core.definitions import ABOUT
-from weaviate.data.object_origin import Sent
+from weaviate.data.object_origin import Sent, is_stored_object
 from weaviate.files.import_report import Note, UuidCounter
 from weaviate.files.values.table_cells import PLAIN_TYPES
 from weaviate.types import JsonObject, is_list, is_list_or_tuple, is_object
@@ -250,3 +250,19 @@ def _copy(value: Any) -> Any:
 def is_plain_value(value: Any) -> bool:
     """Return True for a plain scalar or a list of plain scalars, which need no slow recursive conversion."""
     return type(value) in PLAIN_TYPES or (is_list(value) and PLAIN_TYPES.issuperset(map(type, value)))
+
+
+def is_plain_row(item: Any) -> bool:
+    """Return True for a dict that can be used as a row directly.
+
+    Query results with `_additional`, and whole objects with `properties`, must go through `row_of` instead.
+    """
+    return item.__class__ is dict and ABOUT not in item and not ("properties" in item and is_stored_object(item))
+
+
+def is_batch(item: object) -> bool:
+    """Return True for an `ObjectBatch`, which exports yield.
+
+    This checks the name of the type, because importing the type would load the query builder.
+    """
+    return item.__class__.__name__ == "ObjectBatch" and hasattr(item, "to_dicts")

@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from weaviate.batch.results import ImportResult, UpdateResult
     from weaviate.batch.thread_engine import ThreadEngine
     from weaviate.connect.connection import Connection
+    from weaviate.data.object_reader import WriteTargets
     from weaviate.files.jobs.bulk_import import BulkImport
     from weaviate.files.jobs.row_import import RowImport
     from weaviate.files.options.import_request import UpdateArguments
@@ -234,11 +235,11 @@ class UpdateRun(JobRun):
                 break
 
     def _items(self, update: BulkUpdate) -> Iterator[ReadPart | str]:
-        """Yield the chunks of rows, or the uuids that the filter matches."""
-        if not update.matches:
-            yield from self.read_rows(self._rows, update.size)
-            return
-        while uuids := self._connection.run(update.matches.next_uuids()):
+        """Return the chunks of rows, or the uuids that the filter matches."""
+        return self._uuids(update.matches) if update.matches else self.read_rows(self._rows, update.size)
+
+    def _uuids(self, matches: WriteTargets) -> Iterator[str]:
+        while uuids := self._connection.run(matches.next_uuids()):
             yield from uuids
 
 

@@ -8,8 +8,9 @@ from contextlib import AbstractContextManager, nullcontext, suppress
 from typing import TYPE_CHECKING, TypeVar
 
 from weaviate.connect.flow import finish_in_thread
+from weaviate.files.rows import is_batch
 from weaviate.files.sources.object_source import ObjectSource
-from weaviate.files.sources.row_groups import RowGroups, is_batch
+from weaviate.files.sources.row_groups import RowGroups
 from weaviate.files.sources.table_sources import is_arrow
 
 if TYPE_CHECKING:

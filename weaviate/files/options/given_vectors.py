@@ -127,47 +127,6 @@ def text_column(
     return found
 
 
-def refuse_other_index(argument: object, rows: Any) -> None:
-    """Raise if the argument `vector` has a pandas series or dataframe whose index doesn't match that of the rows.
-
-    Vectors count by their position, but users of pandas expect that they are aligned by their index. Vectors
-    that are only numbered from 0 are like a list, unless the rows have the same numbers in another order.
-    """
-    if not _has_index(rows):
-        return
-    given: Mapping[str, Any] = argument if is_mapping(argument) else {UNNAMED: argument}
-    for name, vectors in given.items():
-        if _has_index(vectors) and len(vectors) == len(rows) and not _is_in_order(vectors.index, rows):
-            subject = f"vector[{name!r}]" if name else "vector"
-            are_unique = vectors.index.is_unique and rows.index.is_unique
-            can_align = are_unique and set(rows.index) <= set(vectors.index)
-            if not can_align and list(vectors.index) == list(range(len(vectors))):
-                continue
-            advice = "To pair them by index, pass vectors.loc[frame.index]" if can_align else "Check their order"
-            raise ValueError(
-                f"{subject} has another index than the rows, but vectors are paired with rows by position, so objects "
-                f"may get the wrong vectors. {advice}. If the order is right, pass vectors.to_numpy()."
-            )
-
-
-def _has_index(value: object) -> bool:
-    """Return True for a series or a dataframe of pandas."""
-    return hasattr(value, "iloc") and hasattr(value, "index")
-
-
-def _is_in_order(index: Any, rows: Any) -> bool:
-    """Return True if a pandas index has the labels of the rows in their order: their index, or a column of its name."""
-    if _has_same_labels(index, rows.index):
-        return True
-    is_column = index.name is not None and index.name in list(getattr(rows, "columns", ()))
-    return is_column and _has_same_labels(index, rows[[index.name]].set_index(index.name).index)
-
-
-def _has_same_labels(index: Any, other: Any) -> bool:
-    """Return True if two pandas indexes have the same labels in the same order, whatever their data types are."""
-    return bool(index.equals(other) or index.astype(object).equals(other.astype(object)))
-
-
 def has_token_vectors(value: Any) -> bool:
     """Return True for a multi-vector, which may be a nested list, an array or the text of a cell."""
     if isinstance(value, str):

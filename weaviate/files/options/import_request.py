@@ -24,14 +24,7 @@ from weaviate.files.import_report import ROW_ERRORS, FileError, Note
 from weaviate.files.options import FileOptions
 from weaviate.files.options.given_vectors import GivenVectors
 from weaviate.files.options.unknown_keywords import check_import_keywords, check_update_keywords
-from weaviate.files.values.column_names import (
-    KEPT_ID,
-    UUID_COLUMN,
-    ColumnRoles,
-    CompoundKey,
-    PropertyKey,
-    typed_column,
-)
+from weaviate.files.values.column_names import KEPT_ID, UUID_COLUMN, ColumnRoles, CompoundKey, PropertyKey, typed_column
 from weaviate.files.values.date_formats import is_date_format
 from weaviate.types import TypedClass, is_list_or_tuple, is_mapping
 

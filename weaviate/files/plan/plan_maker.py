@@ -12,7 +12,6 @@ from weaviate.files.plan.column_targets import find_targets, property_target
 from weaviate.files.plan.formats import ColumnFormats
 from weaviate.files.plan.import_plan import ImportPlan, was_empty
 from weaviate.files.plan.row_edits import RowEdits
-from weaviate.files.rows import Layout, Survey
 from weaviate.files.values.cell_survey import CellSurvey
 from weaviate.files.values.column_names import UUID_COLUMN, ColumnNames
 from weaviate.files.values.column_survey import ColumnSurvey, survey_rows
@@ -24,6 +23,7 @@ if TYPE_CHECKING:
 
     from weaviate._server.catalog import ClassLookUp
     from weaviate.files.options.import_request import ImportRequest
+    from weaviate.files.rows import Layout, Survey
     from weaviate.types import JsonObject
 
 _MAY_HOLD_STRINGS = frozenset({"text", "string", "text[]", "string[]", "object", "object[]"})
@@ -65,12 +65,11 @@ class PlanMaker:
 
     def survey(self) -> Survey:
         """Return the survey that a source fills before the first write."""
-        edits = self.plan.edits
-        return Survey(edits.table_surveys(self._column), lambda rows: self.add_rows(edits.edit_rows(rows)))
+        return self.plan.edits.survey(self._column)
 
-    def add_rows(self, rows: Sequence[Any]) -> bool:
-        """Survey rows that have their edits. Return False if no column has needed more values."""
-        return survey_rows(rows, self._column)
+    def add_rows(self, rows: Sequence[Any]) -> None:
+        """Survey later rows, which have their edits."""
+        survey_rows(rows, self._column)
 
     def _column(self, name: str) -> ColumnSurvey:
         if name not in self._columns:

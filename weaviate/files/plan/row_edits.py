@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
+from weaviate.files.rows import Survey
 from weaviate.files.values.column_survey import ColumnSurvey, survey_rows
 from weaviate.types import is_mapping
 
@@ -79,14 +80,14 @@ class RowEdits:
             rows = [empty_cells | row if row.__class__ is dict else row for row in rows]
         return replace(part, rows=rows, originals=part.rows, types=None)
 
-    def table_surveys(self, columns: Columns) -> Columns:
-        """Wrap `columns` for a table, which is surveyed column by column, so that the surveys get edited values."""
+    def survey(self, columns: Columns) -> Survey:
+        """Return a survey that passes edited values to `columns`."""
 
         def survey_of(name: str) -> ColumnSurvey:
             is_edited = self._null is not None or self.has_path_into(name)
             return _EditingSurvey(name, self, columns) if is_edited else columns(name)
 
-        return survey_of
+        return Survey(survey_of, lambda rows: survey_rows(self.edit_rows(rows), columns))
 
 
 class _EditingSurvey(ColumnSurvey):

@@ -7,7 +7,7 @@ from array import array
 from dataclasses import replace
 from itertools import chain, islice
 from tempfile import SpooledTemporaryFile
-from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import beacon_of, target_of
 from weaviate._core.error_causes import Cause, cause_of
@@ -72,14 +72,6 @@ class Writes(NamedTuple):
     is_unchanged: bool
 
 
-class Reports(Protocol):
-    """What the sink needs from its job to report failures."""
-
-    def count_failures(self, objects: Sequence[tuple[str, str | None, str]]) -> None: ...
-
-    def definition_of(self, class_name: str) -> JsonObject | None: ...
-
-
 class RowQueue:
     """Queues rows in rounds. Each round sends the objects first, and then the cross-references that they still lack.
 
@@ -91,9 +83,16 @@ class RowQueue:
     does not grow with the number of failures.
     """
 
-    def __init__(self, engine: Engine, reports: Reports, on_failure: Callable[[FailedItem], None] | None) -> None:
+    def __init__(
+        self,
+        engine: Engine,
+        on_failure: Callable[[FailedItem], None] | None,
+        count_failures: Callable[[list[tuple[str, str | None, str]]], None],
+        definition_of: Callable[[str], JsonObject | None],
+    ) -> None:
         self._engine = engine
-        self._reports = reports
+        self._count_failures = count_failures
+        self._definition_of = definition_of
         self._on_failure = on_failure
         self.failed: list[FailedItem] = []
         self.accepted = 0
@@ -313,7 +312,7 @@ class RowQueue:
                     self.accepted -= row.position not in sent
                     sent[row.position] = replace(failure, kind="object", payload=row.payload)
         placed = list(map(self._with_advice, self._with_source_positions(sent)))
-        self._reports.count_failures([(item.class_name, item.tenant, item.uuid) for item in refused + placed])
+        self._count_failures([(item.class_name, item.tenant, item.uuid) for item in refused + placed])
         if self._spool:
             self._spool.close()
         self._start_round()
@@ -340,7 +339,7 @@ class RowQueue:
             return replace(item, reason=with_advice(item.reason))
         if not is_about_vector_names(item.reason):
             return item
-        names = describe_vectors(self._reports.definition_of(item.class_name))
+        names = describe_vectors(self._definition_of(item.class_name))
         return replace(item, reason=f"{with_advice(item.reason)}. {names}".rstrip(". "))
 
     def _lost_references(self, row: LinkedRow, failure: FailedItem | None) -> FailedItem | None:

@@ -1,4 +1,4 @@
-"""Chooses the source for the input of an import or an update."""
+"""Chooses the source for the input of an import or an update. It imports each module that has an `@opener`."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from weaviate.files.import_report import FileError
-from weaviate.files.sources import table_sources  # noqa: F401 # pyright: ignore[reportUnusedImport] - has an `@opener`
+from weaviate.files.sources import table_sources  # noqa: F401 # pyright: ignore[reportUnusedImport]
 from weaviate.files.sources.base_source import OPENERS, Source
 from weaviate.files.sources.exported_schema import has_classes, read_classes, schema_path
 from weaviate.files.sources.file_sources import SheetSource, open_text

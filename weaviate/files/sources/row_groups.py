@@ -7,10 +7,9 @@ from time import monotonic
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
-from weaviate._core.definitions import ABOUT
-from weaviate.data.object_origin import Sent, is_stored_object
+from weaviate.data.object_origin import Sent
 from weaviate.files.options.import_request import ImportRequest, refers_to_itself
-from weaviate.files.rows import PART_BYTES, PART_ROWS, Part, detached, size_of
+from weaviate.files.rows import PART_BYTES, PART_ROWS, Part, detached, is_batch, is_plain_row, size_of
 from weaviate.files.values.formula_escapes import restored
 from weaviate.files.values.table_cells import PLAIN_TYPES, from_database, references
 
@@ -22,22 +21,6 @@ if TYPE_CHECKING:
 _IMMUTABLE = PLAIN_TYPES | {date, datetime, UUID}
 
 _MAX_WAIT_SECONDS = 0.1
-
-
-def is_plain_row(item: Any) -> bool:
-    """Return True for a dict that can be used as a row directly.
-
-    Query results with `_additional`, and whole objects with `properties`, must go through `row_of` instead.
-    """
-    return item.__class__ is dict and ABOUT not in item and not ("properties" in item and is_stored_object(item))
-
-
-def is_batch(item: object) -> bool:
-    """Return True for an `ObjectBatch`, which exports yield.
-
-    This checks the name of the type, because importing the type would load the query builder.
-    """
-    return item.__class__.__name__ == "ObjectBatch" and hasattr(item, "to_dicts")
 
 
 class RowGroups:

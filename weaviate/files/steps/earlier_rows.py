@@ -11,13 +11,7 @@ from weaviate._core.arguments import count_text
 from weaviate._core.definitions import data_type_of, properties_by_name, vectorizers
 from weaviate._core.uuids import PackedUuids
 from weaviate.data.index_flush import try_to_flush
-from weaviate.data.index_gaps import (
-    CHECK_ERRORS,
-    IndexGaps,
-    checks_indexes,
-    log_gaps,
-    repair_call,
-)
+from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, log_gaps, repair_call
 from weaviate.data.index_queue import UnconfirmedGapsError
 from weaviate.exceptions import WeaviateBaseError
 

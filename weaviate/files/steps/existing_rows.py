@@ -1,32 +1,33 @@
-"""Matches the rows of an import with stored objects, to skip the rows or to reuse the objects' uuids."""
+"""`if_exists="skip"`: drops the rows whose objects exist, and finds those objects that lack their cross-references.
+
+An import stores an object without its references if a target is still missing, and adds them later. If it ends before
+that, the object looks finished to a repetition.
+"""
 
 from __future__ import annotations
 
+from contextlib import suppress
 from itertools import compress
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, TypeAlias
 
-import orjson
-
+from weaviate._core.arguments import beacon_of
 from weaviate._core.definitions import section
-from weaviate._core.objects import ObjectContent, differences
-from weaviate.connect.encoding import encode_json
+from weaviate._core.objects import links_of
 from weaviate.connect.flow import concurrently
+from weaviate.data.late_references import has_stand_ins
 from weaviate.data.objects import typed_object
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import ROW_ERRORS, CompactCounter, Note
-from weaviate.files.plan.content_uuids import FormerUuid
-from weaviate.files.steps.uuid_look_up import is_unanswerable
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping, Sequence
+    from collections.abc import Iterable, Sequence
 
     from weaviate.connect.flow import Flow
     from weaviate.files.steps.destination import Destination, ReadPart
     from weaviate.files.steps.earlier_rows import EarlierRows
+    from weaviate.files.steps.job_context import JobContext
     from weaviate.files.steps.uuid_look_up import UuidLookUp
     from weaviate.types import JsonObject
-
-_READS_AT_ONCE = 4
 
 
 class ExistingRows:
@@ -85,95 +86,102 @@ def _uuids(read: ReadPart) -> list[str]:
     return [uuid for _, uuid, _ in read.entries if uuid]
 
 
-def note_on_unread(error: WeaviateBaseError) -> Note:
-    """Return the note for an import that continues after a lookup failed with `error`. It warns of duplicates."""
-    risk = "rows that the class has under other uuids may be stored again"
-    if getattr(error, "status_code", None) == 403:
-        return Note(f"without the permission to read, {risk}")
-    return Note(f"{risk}, because a look-up failed: {error}")
+_Targets: TypeAlias = dict[str, list[str]]
+"""The uuids that an object refers to, by property. A property without references is left out."""
+
+_MOST_READS = 8
+"""The most objects of one lookup that are read one by one. They are the last, because references are added in order."""
 
 
-class OlderUuids:
-    """Finds objects that are stored under another uuid than their row gets today."""
+class SkippedReferences:
+    """Compares the references of skipped rows with those of their objects. It only reads, and never fails the import.
 
-    def __init__(self, look_up: UuidLookUp, say: Callable[[Note], None]) -> None:
-        self.look_up = look_up
-        self._say = say
-        self._claimed = CompactCounter()
+    One query shows the objects that may be unfinished. It hides references to missing objects, so a few of these
+    objects are then read to be sure.
+    """
+
+    def __init__(self, job: JobContext) -> None:
+        self._job = job
+        self._unfinished: dict[tuple[Destination, str], None] = {}
         self._can_read = True
 
-    def restore(self, parts: Sequence[ReadPart]) -> Flow[None]:
-        """Change the uuid of each row, in place, to an older uuid under which its object is already stored.
-
-        A row is not changed if an object is also stored under the row's current uuid.
-        """
-        rows = [(read, position, uuids) for read in parts for position, uuids in read.older.items()]
-        existing = yield from self.find([(read.destination, uuids) for read, _, uuids in rows])
-        rows = [row for row in rows if not existing.isdisjoint(row[2])]
-        # If a row is there under today's uuid too, the other object may belong to another row.
-        current = yield from self.find([(read.destination, [read.entries[place][1]]) for read, place, _ in rows])
-        rows = [(read, place, uuids) for read, place, uuids in rows if read.entries[place][1] not in current]
-        owned = {uuid for read in parts for uuid in _uuids(read)} if rows else set[str]()
-        stored = yield from self._read_former_objects(rows, existing)
-        for read, position, uuids in rows:
-            values, uuid, vector = read.entries[position]
-            for older in filter(existing.__contains__, uuids):
-                if isinstance(older, FormerUuid) and (older in owned or _is_other_row(stored, older, read, values)):
-                    continue
-                if self._claim(older, uuid):
-                    read.change(position, values, str(older), vector)
-                    break
-
-    def _read_former_objects(
-        self, rows: Sequence[tuple[ReadPart, int, list[str]]], existing: set[str]
-    ) -> Flow[dict[str, JsonObject | None]]:
-        """Read the objects whose uuid does not tell which row they hold, and return them by uuid."""
-        wanted: dict[str, Destination] = {
-            str(uuid): read.destination
-            for read, _, uuids in rows
-            for uuid in uuids
-            if isinstance(uuid, FormerUuid) and uuid.unhashed and uuid in existing
-        }
-        flows = [self.look_up.read(destination, uuid) for uuid, destination in wanted.items()]
-        objects = (yield from concurrently(flows, _READS_AT_ONCE)) if flows else []
-        return dict(zip(wanted, objects, strict=True))
-
-    def find(self, wanted: Sequence[tuple[Destination, Iterable[str]]]) -> Flow[set[str]]:
-        """Return the wanted uuids that exist.
-
-        If the server does not allow the lookup, report a note, and return an empty set from then on.
-        """
+    def check(self, parts: Sequence[ReadPart], kept: Sequence[ReadPart]) -> Flow[None]:
+        """Record unfinished objects among the rows of `parts` (chunks of rows) that are not in `kept`."""
+        if not self._can_read:
+            return
         try:
-            found = yield from self.look_up.find(wanted if self._can_read else ())
+            for destination, rows in self._skipped_rows(parts, kept).items():
+                yield from self._check_rows(destination, {uuid: targets for uuid, targets in rows.items() if targets})
         except WeaviateBaseError as error:
-            if not is_unanswerable(error):
-                raise
             self._can_read = False
-            self._say(note_on_unread(error))
-            return set()
-        return set[str]().union(*found.values())
+            self._job.say(Note(f"skipped objects may lack their references, which could not be read: {error}"))
 
-    def _claim(self, older: str, uuid: str) -> bool:
-        """Claim the uuid `older` for the row with `uuid`. Return False if a row with another uuid has claimed it.
+    def warn(self) -> None:
+        """Warn if a skipped object lacks the references of its row."""
+        if not self._unfinished:
+            return
+        destination, uuid = next(iter(self._unfinished))
+        self._job.warn(
+            f"Skipped objects of {destination.class_name} lack references that their rows have, such as {uuid}. "
+            "Their targets may be missing, or a program may have removed them. If an earlier import ended before it "
+            "added them, run the import again without skipping, which replaces the stored objects."
+        )
 
-        Several rows can have the same former content, and must not replace each other.
-        """
-        if self._claimed.add([older]) == [0]:
-            self._claimed.add([older + uuid])
+    def _skipped_rows(
+        self, parts: Sequence[ReadPart], kept: Sequence[ReadPart]
+    ) -> dict[Destination, dict[str, _Targets]]:
+        """Return the targets of each skipped row that an import may add late. The last row with a uuid counts."""
+        rows: dict[Destination, dict[str, _Targets]] = {}
+        for read, rest in zip(parts, kept, strict=True):
+            destination = read.destination
+            names = self._job.deferrable_references(destination)
+            if not names:
+                continue
+            sent = {uuid for _, uuid, _ in rest.entries}
+            for values, uuid, _ in read.entries:
+                if uuid not in sent and not isinstance(values, Exception):
+                    with suppress(*ROW_ERRORS):  # a row with an invalid reference was never stored
+                        rows.setdefault(destination, {})[uuid] = _targets(values, names)
+                        self._unfinished.pop((destination, uuid), None)
+        return rows
+
+    def _check_rows(self, destination: Destination, rows: dict[str, _Targets]) -> Flow[None]:
+        if not rows:
+            return
+        look_up = self._job.look_up
+        names = sorted({name for targets in rows.values() for name in targets})
+        shown = yield from look_up.living_targets(destination, list(rows), names)
+        doubtful = [uuid for uuid in rows if _looks_unfinished_in_query(uuid, shown.get(uuid, {}), rows[uuid])]
+        last = doubtful[-_MOST_READS:]
+        objects = yield from concurrently([look_up.read(destination, uuid) for uuid in last], _MOST_READS)
+        for uuid, stored in zip(last, objects, strict=True):
+            if stored is not None and _is_stored_unfinished(stored, rows[uuid]):
+                self._unfinished[destination, uuid] = None
+
+
+def _targets(properties: JsonObject, names: Iterable[str]) -> _Targets:
+    targets: _Targets = {}
+    for name, _, uuid in links_of(properties, [name for name in names if properties.get(name)]):
+        targets.setdefault(name, []).append(uuid)
+    return targets
+
+
+def _looks_unfinished_in_query(uuid: str, shown: _Targets, wanted: _Targets) -> bool:
+    """Return True if a query shows no target for a property, or the object itself in the place of its targets."""
+    for name, targets in wanted.items():
+        found = shown.get(name, [])
+        if not found or (uuid in found and found != targets):
             return True
-        return self._claimed.add([older + uuid], 0) != [0]
+    return False
 
 
-def _is_other_row(objects: Mapping[str, JsonObject | None], uuid: FormerUuid, read: ReadPart, values: Any) -> bool:
-    """Return True if the object with a former uuid has another value than the row in a property that was not hashed."""
-    stored = objects.get(uuid) or {}
-    names = [name for name in uuid.unhashed if section(stored, "properties").get(name) is not None]
-    if not names:
-        return False
-    try:
-        row = orjson.loads(encode_json({name: values.get(name) for name in names}, "row"))
-    except ROW_ERRORS:
-        return True
-    definition = read.destination.plan.definition or {}
-    changed = differences(ObjectContent.of({"properties": row}), ObjectContent.of(stored), definition)
-    return not changed.isdisjoint(names)
+def _is_stored_unfinished(stored: JsonObject, wanted: _Targets) -> bool:
+    """Return True if a property has no references, or the stand-ins of an import. Other targets are somebody's edit."""
+    class_name = stored["class"]
+    found = _targets(section(stored, "properties"), wanted)
+    for name, targets in wanted.items():
+        old = [beacon_of(uuid, class_name) for uuid in found.get(name, ())]
+        new = [beacon_of(uuid, class_name) for uuid in targets]
+        if not old or (old != new and has_stand_ins(class_name, stored["id"], old, new)):
+            return True
+    return False

@@ -2,20 +2,16 @@
 
 from __future__ import annotations
 
-import os
-from collections.abc import Callable, Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.uuids import CONTENT
 from weaviate._server.catalog import ClassLookUp
 from weaviate._write.write import Target, model_of
-from weaviate.data.export import Export
 from weaviate.data.user_models import row_names
 from weaviate.files.import_report import Note
-from weaviate.files.options.given_vectors import refuse_other_index
-from weaviate.files.options.import_request import ImportRequest, check_options
+from weaviate.files.options.import_request import ImportRequest
 from weaviate.files.plan.plan_maker import PlanMaker
 from weaviate.files.steps.destination import Destination
 from weaviate.files.steps.row_origins import RowOrigins
@@ -23,6 +19,8 @@ from weaviate.files.steps.uuid_look_up import UuidLookUp
 from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.files.rows import Layout, Part
 
@@ -39,30 +37,27 @@ class JobContext:
     def __init__(
         self,
         connection: BaseConnection,
-        objects: Any,
         request: ImportRequest,
         say: Callable[[Note], None],
         *,
         level: str | None,
-        is_command: bool = False,
-        is_dry: bool = False,
+        path: str | None,
+        is_export: bool,
+        is_command: bool,
+        is_dry: bool,
     ) -> None:
-        if isinstance(objects, Mapping):
-            raise TypeError("objects must be a list or another iterable of objects, one dict was given: use [object]")
-        check_options(request.options)
-        refuse_other_index(request.vector, objects)
         names = row_names(request.given_class, connection)
         is_strict = connection.validation == "schema"
         self.request = replace(request, row_names=names, is_strict=is_strict, is_local=connection.apis.is_local_mode)
         self.connection = connection
-        self.path = os.fsdecode(cast("str", objects)) if isinstance(objects, (str, os.PathLike)) else None
+        self.path = path
         self.is_command = is_command
         self.is_dry = is_dry
         self.other_destinations: dict[tuple[str, str | None], Destination] = {}
         """The destinations of rows from a backup or a file of failed objects, by class and tenant."""
         self.look_up = UuidLookUp(connection, level)
         self.origins = RowOrigins(self.request, is_command=is_command)
-        self._is_export = isinstance(objects, Export)
+        self._is_export = is_export
         self._level = level
         self._say = say
         self._reported = set[str]()

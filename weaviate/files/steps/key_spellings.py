@@ -26,8 +26,7 @@ from weaviate._server.error_texts import is_tenant_missing
 from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateGraphQLError
 from weaviate.files.import_report import Note
-from weaviate.files.steps.existing_rows import OlderUuids, note_on_unread
-from weaviate.files.steps.former_rows import FormerRows, may_have_former_rows
+from weaviate.files.steps.older_uuids import FormerRows, OlderUuids, may_have_former_rows, note_on_unread
 from weaviate.files.steps.uuid_look_up import is_unanswerable
 from weaviate.files.values.cell_formats import ShownCell
 from weaviate.files.values.conversions import NUMBER_TYPES, shortened

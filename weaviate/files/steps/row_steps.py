@@ -18,8 +18,7 @@ from weaviate.files.rows import Part, detached
 from weaviate.files.steps.destination import Destination, ReadPart
 from weaviate.files.steps.earlier_rows import EarlierRows
 from weaviate.files.steps.embedding_queue import EmbeddingQueue
-from weaviate.files.steps.existing_rows import ExistingRows
-from weaviate.files.steps.skipped_references import SkippedReferences
+from weaviate.files.steps.existing_rows import ExistingRows, SkippedReferences
 from weaviate.files.steps.stored_rows import StoredRows
 from weaviate.files.steps.twin_vectors import TwinVectors
 from weaviate.types import TypedClass
@@ -28,7 +27,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Generator, Iterable, Iterator
 
     from weaviate.connect.flow import Flow
-    from weaviate.files.plan.row_reader import Converted
+    from weaviate.files.plan.row_reader import Converted, Entry
     from weaviate.files.steps.job_context import JobContext
     from weaviate.files.steps.key_spellings import OtherUuids
     from weaviate.files.steps.row_counter import RowCounter
@@ -175,13 +174,10 @@ def _marked_rows(read: ReadPart) -> Iterator[tuple[int, Write]]:
     for position, (values, uuid, vector) in enumerate(read.entries):
         if values.__class__ is dict:
             item: Any = items[position] if items else None
-            model = model_of(item, None) if _was_read(item) else None  # the planner creates what a new object needs
+            was_read = isinstance(item, TypedClass) and cast("Any", item)._origin.was_read
+            model = model_of(item, None) if was_read else None  # the planner creates what a new object needs
             if write := rules.marked("import", model, uuid, values, vector, item):
                 yield position, write
-
-
-def _was_read(item: object) -> bool:
-    return isinstance(item, TypedClass) and bool(cast("Any", item)._origin.was_read)
 
 
 def _apply_rules(target: Target, read: ReadPart) -> Flow[None]:
@@ -201,9 +197,14 @@ def _apply_rules(target: Target, read: ReadPart) -> Flow[None]:
 def _compute_vectors(read: ReadPart, compute: Callable[[Any], Any]) -> None:
     """Call the user's `vector` function, which gets only the rows that are not skipped."""
     items = read.part.items or read.part.originals or read.part.rows
-    for position, ((values, uuid, _), item) in enumerate(zip(read.entries, items, strict=True)):
-        try:
-            if not isinstance(values, Exception):
-                read.change(position, values, uuid, detached(compute(item)))
-        except ROW_ERRORS as error:
-            read.fail(position, error)
+    entries = [_with_vector(entry, compute, item) for entry, item in zip(read.entries, items, strict=True)]
+    for position, entry in enumerate(entries):
+        read.change(position, *entry)
+
+
+def _with_vector(entry: Entry, compute: Callable[[Any], Any], item: Any) -> Entry:
+    values, uuid, _ = entry
+    try:
+        return entry if isinstance(values, Exception) else (values, uuid, detached(compute(item)))
+    except ROW_ERRORS as error:
+        return error, uuid, None

@@ -1,0 +1,235 @@
+"""Finds the objects that a class has for the rows of an import under other uuids than these rows get today."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+import orjson
+
+from weaviate._core.definitions import data_type_of, omit, section
+from weaviate._core.objects import ObjectContent, differences
+from weaviate._server.error_texts import is_tenant_missing
+from weaviate._write.write import Refusal
+from weaviate.connect.encoding import encode_json
+from weaviate.connect.flow import concurrently
+from weaviate.data.tenant_list import TenantPager
+from weaviate.exceptions import WeaviateBaseError
+from weaviate.files.import_report import ROW_ERRORS, CompactCounter, Note
+from weaviate.files.plan.content_uuids import FormerUuid
+from weaviate.files.steps.uuid_look_up import UuidLookUp, is_unanswerable
+from weaviate.files.values.cell_formats import ShownCell
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+
+    from weaviate.connect.connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.files.steps.destination import Destination, ReadPart
+    from weaviate.types import JsonObject
+
+_READS_AT_ONCE = 4
+_PAGE_SIZE = 1000
+_MOST_PAGES = 10
+
+_Index: TypeAlias = "dict[tuple[object, ...], list[JsonObject]]"
+
+
+def note_on_unread(error: WeaviateBaseError) -> Note:
+    """Return the note for an import that continues after a lookup failed with `error`. It warns of duplicates."""
+    risk = "rows that the class has under other uuids may be stored again"
+    if getattr(error, "status_code", None) == 403:
+        return Note(f"without the permission to read, {risk}")
+    return Note(f"{risk}, because a look-up failed: {error}")
+
+
+class OlderUuids:
+    """Finds objects that are stored under another uuid than their row gets today."""
+
+    def __init__(self, look_up: UuidLookUp, say: Callable[[Note], None]) -> None:
+        self.look_up = look_up
+        self._say = say
+        self._claimed = CompactCounter()
+        self._can_read = True
+
+    def restore(self, parts: Sequence[ReadPart]) -> Flow[None]:
+        """Change the uuid of each row, in place, to an older uuid under which its object is already stored.
+
+        A row is not changed if an object is also stored under the row's current uuid.
+        """
+        rows = [(read, position, uuids) for read in parts for position, uuids in read.older.items()]
+        existing = yield from self.find([(read.destination, uuids) for read, _, uuids in rows])
+        rows = [row for row in rows if not existing.isdisjoint(row[2])]
+        # If a row is there under today's uuid too, the other object may belong to another row.
+        current = yield from self.find([(read.destination, [read.entries[place][1]]) for read, place, _ in rows])
+        rows = [(read, place, uuids) for read, place, uuids in rows if read.entries[place][1] not in current]
+        owned = {uuid for read in parts for _, uuid, _ in read.entries} if rows else set[str]()
+        stored = yield from self._read_former_objects(rows, existing)
+        for read, position, uuids in rows:
+            values, uuid, vector = read.entries[position]
+            for older in filter(existing.__contains__, uuids):
+                if isinstance(older, FormerUuid) and (older in owned or _is_other_row(stored, older, read, values)):
+                    continue
+                if self._claim(older, uuid):
+                    read.change(position, values, str(older), vector)
+                    break
+
+    def _read_former_objects(
+        self, rows: Sequence[tuple[ReadPart, int, list[str]]], existing: set[str]
+    ) -> Flow[dict[str, JsonObject | None]]:
+        """Read the objects whose uuid does not tell which row they hold, and return them by uuid."""
+        wanted: dict[str, Destination] = {
+            str(uuid): read.destination
+            for read, _, uuids in rows
+            for uuid in uuids
+            if isinstance(uuid, FormerUuid) and uuid.unhashed and uuid in existing
+        }
+        flows = [self.look_up.read(destination, uuid) for uuid, destination in wanted.items()]
+        objects = (yield from concurrently(flows, _READS_AT_ONCE)) if flows else []
+        return dict(zip(wanted, objects, strict=True))
+
+    def find(self, wanted: Sequence[tuple[Destination, Iterable[str]]]) -> Flow[set[str]]:
+        """Return the wanted uuids that exist.
+
+        If the server does not allow the lookup, report a note, and return an empty set from then on.
+        """
+        try:
+            found = yield from self.look_up.find(wanted if self._can_read else ())
+        except WeaviateBaseError as error:
+            if not is_unanswerable(error):
+                raise
+            self._can_read = False
+            self._say(note_on_unread(error))
+            return set()
+        return set[str]().union(*found.values())
+
+    def _claim(self, older: str, uuid: str) -> bool:
+        """Claim the uuid `older` for the row with `uuid`. Return False if a row with another uuid has claimed it.
+
+        Several rows can have the same former content, and must not replace each other.
+        """
+        if self._claimed.add([older]) == [0]:
+            self._claimed.add([older + uuid])
+            return True
+        return self._claimed.add([older + uuid], 0) != [0]
+
+
+def _is_other_row(objects: Mapping[str, JsonObject | None], uuid: FormerUuid, read: ReadPart, values: Any) -> bool:
+    """Return True if the object with a former uuid has another value than the row in a property that was not hashed."""
+    stored = objects.get(uuid) or {}
+    names = [name for name in uuid.unhashed if section(stored, "properties").get(name) is not None]
+    return bool(names) and _differs(read.destination, stored, {name: values.get(name) for name in names}, names)
+
+
+def _differs(destination: Destination, stored: JsonObject, values: JsonObject, names: Iterable[str | None]) -> bool:
+    """Return True if values can't be sent, or differ from those of an object in one of the properties `names`."""
+    try:
+        row = ObjectContent.of({"properties": orjson.loads(encode_json(values, "row"))})
+    except ROW_ERRORS:
+        return True
+    return not differences(row, ObjectContent.of(stored), destination.plan.definition or {}).isdisjoint(names)
+
+
+def may_have_former_rows(read: ReadPart) -> bool:
+    """Return True for rows of a sheet whose uuids come from a function or a plain `id`, if the class exists."""
+    destination = read.destination
+    has_other_uuids = callable(destination.plan.request.uuid) or destination.renumbers
+    return destination.plan.layout.is_sheet and has_other_uuids and destination.may_have_objects
+
+
+class FormerRows:
+    """Refuses the rows of a sheet that the class already has, under uuids that can't be derived from them any more.
+
+    Version 0.23.0 gave the function of `uuid=` a padded number without its zeros, and a merged cell as empty. It can't
+    be called again with such a row, because it may count its calls. A row with a merged `id` got a random uuid. So
+    these objects are recognized by their values.
+
+    Limits: only the first 10,000 objects are compared, and earlier rows may have been sent before one of them is met.
+    """
+
+    def __init__(self, connection: BaseConnection, older: OlderUuids, say: Callable[[Note], None]) -> None:
+        self._connection = connection
+        self._older = older
+        self._say = say
+        self._indexes: dict[Destination, _Index] = {}
+        self._owned = CompactCounter()
+        """The uuids of the rows so far. A row whose cell is really empty has the same values, and owns its object."""
+
+    def check(self, parts: Sequence[ReadPart]) -> Flow[None]:
+        """Raise `Refusal` if the uuid of a row is new, and another object has the values that the row had then."""
+        parts = list(filter(may_have_former_rows, parts))
+        for read in parts:
+            self._owned.add([uuid for _, uuid, _ in read.entries if uuid])
+        for read in parts:
+            destination = read.destination
+            if not (rows := list(_former_rows(read))):
+                continue
+            existing = yield from self._older.find([(destination, [uuid for _, uuid, _ in rows])])
+            names = destination.reader.properties.values()
+            new = [(position, values) for position, uuid, values in rows if uuid not in existing]
+            if new and destination not in self._indexes:
+                self._indexes[destination] = yield from self._read_objects(destination)
+            for position, values in new:
+                for stored in self._indexes[destination].get(_index_key(destination, values), ()):
+                    is_free = self._owned.add([stored["id"]], 0) == [0]
+                    if is_free and values and not _differs(destination, stored, values, names):
+                        raise Refusal(_message(read, position, stored["id"]))
+
+    def _read_objects(self, destination: Destination) -> Flow[_Index]:
+        pager = TenantPager(self._connection, destination.class_name, destination.tenant, _PAGE_SIZE, None)
+        index: _Index = defaultdict(list)
+        after = ""
+        try:
+            for _ in range(_MOST_PAGES):
+                objects = yield from pager.page(after)
+                for stored in objects:
+                    index[_index_key(destination, section(stored, "properties"))].append(stored)
+                if len(objects) < pager.limit:
+                    break
+                after = objects[-1]["id"]
+        except WeaviateBaseError as error:
+            if is_tenant_missing(str(error)):
+                return index
+            if not is_unanswerable(error):
+                raise
+            self._say(note_on_unread(error))
+        return index
+
+
+def _shown_cells(row: object) -> dict[str, ShownCell]:
+    cells: JsonObject = row if isinstance(row, dict) else {}  # pyright: ignore[reportUnknownVariableType]
+    return {name: cell for name, cell in cells.items() if isinstance(cell, ShownCell)}
+
+
+def _former_rows(read: ReadPart) -> Iterator[tuple[int, str, JsonObject]]:
+    """Yield the position, the uuid and the former values of each valid row whose uuid a shown cell may change."""
+    places = read.destination.reader.properties
+    key = read.destination.plan.names.uuid if read.destination.renumbers else None
+    for position, (values, uuid, _) in enumerate(read.entries):
+        cells = _shown_cells(read.part.rows[position])
+        if not cells or isinstance(values, Exception):
+            continue
+        if key and (key not in cells or cells[key].saved):  # an `id` of its own leads to the row's object
+            continue
+        saved = {place: cell.saved for name, cell in cells.items() if (place := places.get(name))}
+        former = omit(values, *(place for place, text in saved.items() if not text))
+        former |= {place: text for place, text in saved.items() if isinstance(former.get(place), str)}
+        yield position, uuid, former
+
+
+def _index_key(destination: Destination, values: JsonObject) -> tuple[object, ...]:
+    """Return the values that the server stores as they are: texts and numbers, in the properties of the columns."""
+    known = destination.plan.properties
+    places = (place for place in destination.reader.properties.values() if place in known)
+    return tuple(values.get(place) for place in places if data_type_of(known[place]) in {"text", "int", "number"})
+
+
+def _message(read: ReadPart, position: int, uuid: str) -> str:
+    name, cell = next(iter(_shown_cells(read.part.rows[position]).items()))
+    former = repr(cell.saved) if cell.saved else "empty"
+    return (
+        f"line {read.part.lines[position]} would be stored twice: the object {uuid} has its values from an import in "
+        f"which {name} was {former} and not {str(cell)!r}, and the row now gets another uuid. "
+        "Delete the objects of that import, or import into a new class. If the object is another record, "
+        "unmerge the cell or save it as a text"
+    )
