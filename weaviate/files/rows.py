@@ -21,7 +21,6 @@ if TYPE_CHECKING:
 Line = tuple[int, list[str]]
 """The number of a line and its cells."""
 
-
 RowShard: TypeAlias = tuple[str, str | None]
 """The class and the tenant that a row of a backup or of a file of failed objects names."""
 
@@ -37,9 +36,8 @@ PART_BYTES = 2**22
 A Parquet file is read at least one page at a time.
 """
 
-
 PART_ROWS = 50
-
+"""The number of rows in a part, unless the batch size is smaller. Tables have larger parts."""
 
 WHOLE = "."
 """The value of `rows_key` for a file whose outermost objects are the rows."""
@@ -50,7 +48,6 @@ ROWS_UNDER_IDS = Note(
     "rows_key",
     WHOLE,
 )
-
 
 UUID_LEFT_OUT = Note(
     "columns leaves out the field uuid, so each run would add all rows again. To replace the stored objects, pass "

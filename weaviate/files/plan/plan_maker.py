@@ -78,10 +78,9 @@ class PlanMaker:
 
     def use_class(self, definition: JsonObject | None) -> None:
         """Plan with this definition from the server, or without one. That of an export has further properties."""
-        exported = properties_by_name(next(iter(self.plan.classes), {}))
-        self.plan = replace(
-            self.plan, definition=definition, properties=exported | properties_by_name(definition or {})
-        )
+        properties = properties_by_name(self.plan.classes[0] if self.plan.classes else {})
+        properties |= properties_by_name(definition or {})
+        self.plan = replace(self.plan, definition=definition, properties=properties)
         self._name_columns()
 
     def use_late_class(self, definition: JsonObject | None) -> None:
@@ -110,16 +109,11 @@ class PlanMaker:
         plan = self.plan
         roles, paths = plan.request.roles, plan.edits.found_paths
         given = [name for name in self._names() if name not in plan.refused_index]
-        # A column is not in the rows any more if all of its nested values have moved.
-        moved = [it for it in roles.all_columns() if it not in given and any(to.startswith(f"{it}.") for to in paths)]
-        names = ColumnNames(
-            given and given + moved,
-            plan.properties,
-            roles,
-            paths,
-            is_file=plan.layout.is_file,
-            sees_class=not plan.is_hidden,
-        )
+        if given:  # a column is not in the rows any more if all of its nested values have moved
+            emptied = [name for name in roles.all_columns() if any(path.startswith(f"{name}.") for path in paths)]
+            given += [name for name in emptied if name not in given]
+        is_file = plan.layout.is_file
+        names = ColumnNames(given, plan.properties, roles, paths, is_file=is_file, sees_class=not plan.is_hidden)
         self.plan = replace(plan, names=names, columns=dict(self._columns))
 
     def decide(self, layout: Layout | None = None) -> ImportPlan:
@@ -131,9 +125,8 @@ class PlanMaker:
         key = plan.columns.get(plan.names.uuid or "")
         strings = {name: found for name in plan.columns if (found := _strings_of(plan, name))}
         plan.formats.decide(plan.layout, list(strings.values()))
-        plan = replace(
-            plan, strings=strings, derives_uuids=key is not None and key.first is not None and not is_uuid(key.first)
-        )
+        derives_uuids = key is not None and key.first is not None and not is_uuid(key.first)
+        plan = replace(plan, strings=strings, derives_uuids=derives_uuids)
         targets = {name: find_targets(plan, name) for name in plan.columns}
         self.plan = replace(plan, targets=targets, drops_database_null=_has_database_nulls(plan, strings.values()))
         return self.plan
@@ -157,9 +150,8 @@ def _new_survey(plan: ImportPlan, name: str) -> ColumnSurvey:
     is_key = names.may_be_uuid(name)
     is_chosen = name == names.uuid or (name == UUID_COLUMN and plan.request.uuid is None)
     may_be_vector = bool(names.vectors_of(name) or names.default_vectors_of(name))
-    column = ColumnSurvey(
-        is_key=is_key, drops_uuids=is_chosen and not names.is_renamed(name), may_be_vector=may_be_vector
-    )
+    drops_uuids = is_chosen and not names.is_renamed(name)
+    column = ColumnSurvey(is_key=is_key, drops_uuids=drops_uuids, may_be_vector=may_be_vector)
     if names.vectors_of(name) or name.startswith(ABOUT):
         return column
     known = plan.known_property(name)
@@ -183,13 +175,12 @@ def _with_cells(plan: ImportPlan, name: str, data_type: str | None, column: Colu
     request = plan.request
     wanted = data_type or ("text" if plan.is_among(name, request.embedded_names) else None)
     is_key = column.is_key or plan.is_among(name, request.key_parts)
-    cells = CellSurvey(
-        name, wanted, request.options, is_key=is_key, is_sheet=plan.layout.is_sheet, proves=plan.proves_types
-    )
-    as_new = (
-        _survey_as_new(plan, name, plan.known_property(name)) if data_type == "text" and not column.is_key else None
-    )
-    return replace(column, cells=cells, as_new=as_new)
+    survey = partial(CellSurvey, name, is_sheet=plan.layout.is_sheet)
+    column = replace(column, cells=survey(wanted, request.options, is_key=is_key, proves=plan.proves_types))
+    may_expect_other = request.options.get("detect_types") or was_empty(plan.known_property(name))
+    if data_type == "text" and may_expect_other and not column.is_key:
+        return replace(column, as_new=survey(None, {**request.options, "detect_types": True}, is_key=False))
+    return column
 
 
 def _with_strings(plan: ImportPlan, name: str, data_type: str | None, column: ColumnSurvey) -> ColumnSurvey:
@@ -199,14 +190,6 @@ def _with_strings(plan: ImportPlan, name: str, data_type: str | None, column: Co
     if data_type is None and plan.request.options.get("detect_types"):
         column = replace(column, detection=survey(None, plan.request.options))
     return column
-
-
-def _survey_as_new(plan: ImportPlan, name: str, known: JsonObject | None) -> CellSurvey | None:
-    """Return a survey that detects the type of a text property's cells, if the user may expect another type."""
-    if not (plan.request.options.get("detect_types") or was_empty(known)):
-        return None
-    options = {**plan.request.options, "detect_types": True}
-    return CellSurvey(name, None, options, is_key=False, is_sheet=plan.layout.is_sheet)
 
 
 def _strings_of(plan: ImportPlan, name: str) -> CellSurvey | None:

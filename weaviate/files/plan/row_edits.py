@@ -87,7 +87,10 @@ class RowEdits:
             is_edited = self._null is not None or self.has_path_into(name)
             return _EditingSurvey(name, self, columns) if is_edited else columns(name)
 
-        return Survey(survey_of, lambda rows: survey_rows(self.edit_rows(rows), columns))
+        def add_rows(rows: list[Any]) -> bool:
+            return survey_rows(self.edit_rows(rows), columns)
+
+        return Survey(survey_of, add_rows)
 
 
 class _EditingSurvey(ColumnSurvey):

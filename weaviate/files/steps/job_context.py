@@ -69,7 +69,7 @@ class JobContext:
 
     @property
     def layout(self) -> Layout:
-        """The layout of the self.layout."""
+        """The layout of the source."""
         return self.main.plan.layout
 
     @property

@@ -50,9 +50,10 @@ class RowCounter:
 
     def count_read(self, part: Part) -> None:
         """Count the rows of a chunk as read, and the lines that its source has skipped."""
-        self.tally.read += len(part.rows)
+        self.tally.read += len(part.rows) + len(part.skipped)
         if part.skipped:
-            self.tally.skip(part.skipped)
+            self.tally.skipped += len(part.skipped)
+            self.tally.skipped_rows += part.skipped[: LISTED_SKIPS - len(self.tally.skipped_rows)]
 
     def count_existing(self, rows: int) -> None:
         """Count rows as skipped because their objects exist."""
@@ -71,7 +72,9 @@ class RowCounter:
             empty = sorted(unnumbered)
             keys = self._keys_of(read)
             self._renumber(read, [f"empty/{keys[position]}" for position in empty], empty)
-            self.tally.lack_keys([numbers[position] for position in sorted([*keyless, *empty])])
+            blank = [numbers[position] for position in sorted([*keyless, *empty])]
+            self.tally.without_key += len(blank)
+            self.tally.rows_without_key += blank[: LISTED_SKIPS - len(self.tally.rows_without_key)]
             read = replace(read, empty_keys={numbers[it] for it in empty}, new_uuids={entries[it][1] for it in keyless})
         if destination.renumbers:
             self.tally.renumbered += self._renumber(read, self._keys_of(read), range(len(entries)))
@@ -175,17 +178,6 @@ class ImportCounts:
     skipped_rows: list[SkippedRow] = field(default_factory=list[SkippedRow])
     without_key: int = 0
     rows_without_key: list[int] = field(default_factory=list[int])
-
-    def lack_keys(self, rows: Sequence[int]) -> None:
-        """Record the indexes of rows whose key is blank."""
-        self.without_key += len(rows)
-        self.rows_without_key += rows[: LISTED_SKIPS - len(self.rows_without_key)]
-
-    def skip(self, rows: Sequence[SkippedRow]) -> None:
-        """Count rows as read and skipped."""
-        self.read += len(rows)
-        self.skipped += len(rows)
-        self.skipped_rows += rows[: LISTED_SKIPS - len(self.skipped_rows)]
 
     def remarks(self) -> list[str]:
         """Return messages about the rows that were skipped, had no key, had a duplicate `id`, or were replaced."""

@@ -123,7 +123,6 @@ class ColumnSurvey:
 
 _SPARSE = 4
 
-
 Columns: TypeAlias = "Callable[[str], ColumnSurvey]"
 """A function that takes the name of a column and returns its survey."""
 
