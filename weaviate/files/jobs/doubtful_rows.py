@@ -39,7 +39,9 @@ def has_implied_key(plan: ImportPlan) -> bool:
 def has_dumped_uuids(destination: Destination) -> bool:
     """Return True if rows get random uuids, although one of their columns may have those of stored objects."""
     plan = destination.plan
-    return not destination.reader.uuids.has_key and _DUMPED_UUID in plan.columns and plan.names.is_free(_DUMPED_UUID)
+    if destination.reader.uuids.has_key or plan.names.is_dropped(_DUMPED_UUID):
+        return False
+    return _DUMPED_UUID in plan.columns and plan.names.is_free(_DUMPED_UUID)
 
 
 class DoubtfulRows:
