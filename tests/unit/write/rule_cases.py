@@ -7,12 +7,14 @@ from datetime import UTC, datetime
 from typing import Any, NamedTuple
 
 import weaviate
+from tests.support.definitions import ONE
 from tests.unit.write.write_paths import CONTAINERS, ITEM, OBJECTS, OWN, TABLES, TYPED, embed
 from weaviate._core.definitions import properties_by_name, without_properties
-from weaviate._write import classes, names, origins, values, vectors
+from weaviate._write import classes, exported_vectors, imported_rows, names, origins, values, vectors
 from weaviate._write.write import ALL, PATCHES, Rule
 
 USUAL = CONTAINERS.keys() - {"selected object"}
+DEFAULT_KEYWORDS = {"uuid": None, "if_exists": None}.items()
 ROWS = [[1.0, 2.0], [3.0, 4.0]]
 
 
@@ -34,7 +36,8 @@ class Case(NamedTuple):
 
     Where the rule runs, the write must fail with a text that matches `refusal`, and change nothing. Without a
     `refusal`, and on the rule's other paths, `is_right` must hold for the result. `may_refuse` matches the errors of
-    the containers and jobs that check the input themselves, before the rule can correct it.
+    the containers and jobs that check the input themselves, before the rule can correct it. `options` are further
+    keywords of an import, and `earlier_rows` were imported before.
     """
 
     rule: Rule
@@ -46,6 +49,8 @@ class Case(NamedTuple):
     kinds: Collection[str] = ALL
     definition: dict = ITEM
     may_refuse: str | None = None
+    options: Collection[tuple[str, Any]] = ()
+    earlier_rows: Collection[dict] = ()
 
 
 def has_own_vector(_, result):
@@ -60,6 +65,10 @@ def leaves_no_dead_vector(_, result):
 
 def has_no_note_in_its_vector(_, result):
     return "note" not in result.item["properties"] and result.item["vectors"].get("body") != embed(["salary"])[0]
+
+
+def has_vector_of_new_note(_, result):
+    return result.item["vectors"]["body"] == embed([result.item["properties"]["note"]])[0] != embed(["salary"])[0]
 
 
 def has_declared_tokenization(_, result):
@@ -95,6 +104,47 @@ CASES = {
     ),
     "an object that is written back": Case(
         origins.OWN_VECTORS, {"count": 1}, is_right=has_own_vector, containers={"read object"}
+    ),
+    # The next rules are about what only an import does unasked: it chooses a uuid, or replaces the object of a key.
+    "an object that was read, without a key": Case(
+        imported_rows.SECOND_COPY,
+        {"count": 1},
+        "stored again under a new uuid",
+        containers={"read object"},
+        kinds={"import"},
+        options=DEFAULT_KEYWORDS,
+    ),
+    "a dump with a column uuid": Case(
+        imported_rows.SECOND_COPY,
+        {"uuid": ONE, "count": 1},
+        "stored again under a new uuid",
+        containers={"dict"},
+        kinds={"import"},
+        options=DEFAULT_KEYWORDS,
+    ),
+    "the id of another record": Case(
+        imported_rows.OTHER_RECORD,
+        {"id": 1, "title": "waves"},
+        "has the same id as the stored object",
+        containers={"dict", "model", *TABLES},
+        kinds={"import"},
+        options=DEFAULT_KEYWORDS,
+        earlier_rows=[{"id": 1, "title": "tides"}],
+    ),
+    "a row that lacks stored values": Case(
+        imported_rows.ERASURE,
+        {"count": 1},
+        "would erase",
+        containers=USUAL - {"read object"},
+        kinds={"import"},
+        options={"if_exists": None}.items(),
+    ),
+    "an export's vector beside an edited text": Case(
+        exported_vectors.OLD_EMBEDDINGS,
+        {"note": "pay", "vectors.body": embed(["salary"])[0]},
+        is_right=has_vector_of_new_note,
+        containers={"dict", *TABLES},
+        kinds={"import", "bulk patch"},  # other calls take no vector from a column
     ),
     "a write without a named vector": Case(vectors.DEAD_VECTOR, {"title": "waves"}, is_right=leaves_no_dead_vector),
     "None for an embedded text": Case(

@@ -29,7 +29,7 @@ def error_of(scene, client, case, path, container):
     """Do the write of a case, and return the text of its refusal, or "" if there is none."""
     try:
         name, data = CONTAINERS[container](scene, dict(case.values))
-        path.write(client, name, data, case.vector)
+        path.write(client, name, data, case.vector, **dict(case.options))
     except (BatchError, TypeError, ValueError) as error:
         return str(error)
     return ""
@@ -40,6 +40,8 @@ def error_of(scene, client, case, path, container):
 def test_a_write_is_corrected_or_refused(model, tmp_path, case, path, container, is_async):
     case, path = CASES[case], PATHS[path]
     with Scene(model, tmp_path, case.definition, is_async=is_async) as scene:
+        if case.earlier_rows:
+            scene.other.batch.import_objects(case.earlier_rows, "Item")
         before = scene.state()
 
         error = error_of(scene, scene.client, case, path, container)

@@ -143,9 +143,9 @@ def in_block(client, name, data, vector):
         batch.add_data_object(data, name, ONE, vector)
 
 
-def by_import(client, name, data, vector):
+def by_import(client, name, data, vector, **options):
     rows, key = rows_and_key(data)
-    client.batch.import_objects(rows, name, uuid=key, vector=for_job(vector), if_exists="replace")
+    client.batch.import_objects(rows, name, vector=for_job(vector), **({"uuid": key, "if_exists": "replace"} | options))
 
 
 def by_rows(client, name, data, vector, *, upsert=False):
