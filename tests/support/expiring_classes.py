@@ -54,7 +54,7 @@ def store(client, model, numbers, expired=(), **options):
         | ({"until": now + timedelta(days=-1 if n in expired else 1)} if n in expired or n % 7 else {})
         for n in sorted(numbers, reverse=True)
     ]
-    assert not client.batch.import_objects(rows, model.__collection__, **options).failed
+    assert not client.batch.import_objects(rows, model.__collection__, if_exists="replace", **options).failed
 
 
 def numbers(objects):

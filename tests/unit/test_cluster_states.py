@@ -318,7 +318,7 @@ def test_a_closed_export_waits_no_longer():
     export = node.client.data_object.export("Note")
     node.client._connection._sleep = lambda seconds: (node.clock.sleep(seconds), export.close())
 
-    with pytest.raises(UnexpectedStatusCodeException):
+    with pytest.raises(WeaviateBaseError, match="could not find class Note"):
         node.client._connection.run(export._reader.next_page())
 
     assert len(node.clock.slept) == 1

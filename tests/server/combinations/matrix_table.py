@@ -152,7 +152,8 @@ _OF_FILES = {
 }
 NOT_COVERED = {
     # These say how to parse a text or to create a class, or how to report failures. tests/unit/files has their tests.
-    "batch.import_objects": _OF_FILES | {"raise_on_error"},
+    # tests/server/declared has those of `delete_missing`, which reaches other objects than the written ones.
+    "batch.import_objects": _OF_FILES | {"raise_on_error", "delete_missing"},
     "batch.update_objects": _OF_FILES | {"raise_on_error"},
     # This needs a cluster.
     "data_object.get": {"node_name"},

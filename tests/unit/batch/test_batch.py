@@ -78,7 +78,7 @@ def test_later_changes_of_the_caller_have_no_effect(server):
         (({}, 5), TypeError, "class_name must be str"),
         (({}, "Article", "x"), ValueError, "uuid"),
         (({}, "Article", None, [float("nan")]), ValueError, r"vector\[0\] is nan"),
-        (({}, "Article", None, np.ones((2, 2, 2))), TypeError, "vector"),
+        (({}, "Article", None, np.ones((2, 2, 2))), ValueError, "vector must be a list of numbers"),
         (({"score": float("nan")}, "Article", ID), ValueError, rf"object {ID}\.properties\.score: nan"),
         (({"made": {1, 2}}, "Article", ID), TypeError, rf"object {ID}\.properties\.made: .*set"),
     ],

@@ -170,8 +170,8 @@ def test_a_property_called_vector(command: Command, library: Path, tmp_path: Pat
         client.schema.create_class({"class": "Arrow", "properties": [{"name": "vector", "dataType": ["text"]}]})
 
     imported = command("import", file, "--class", "Arrow", "--vector", "direction", "--url", library)
-    refused = command("export", "--class", "Arrow", "--vectors", "--out", out, "--url", library)
-    exported = command("export", "--class", "Arrow", "--out", out, "--url", library)
+    refused = command("export", "--class", "Arrow", "--out", out, "--url", library)
+    exported = command("export", "--class", "Arrow", "--no-vectors", "--out", out, "--url", library)
 
     assert (imported.status, refused.status, exported.status) == (0, 2, 0)
     assert "Arrow has a property called vector" in refused.err
@@ -249,14 +249,14 @@ def test_a_filter(command: Command, library: Path, tmp_path: Path) -> None:
     assert len((tmp_path / "few.csv").read_text().splitlines()) == 4
 
 
-def test_the_summary_of_an_export_says_if_it_lacks_the_vectors(command: Command, library: Path) -> None:
+def test_the_summary_of_an_export_says_if_it_lacks_the_vectors(command: Command, library: Path, tmp_path: Path) -> None:
     with weaviate.Client(path=library) as client:
         client.data_object.create({"title": "Tides"}, "Article", vector=[1, 2])
-    export = ("export", "--class", "Article", "--url", library, "--out", "-")
+    export = ("export", "--class", "Article", "--url", library, "--out")
 
-    plain, with_vectors = command(*export), command(*export, "--vectors")
+    for_people, with_vectors = command(*export, tmp_path / "out.csv", "--spreadsheet"), command(*export, "-")
 
-    assert plain.err.endswith(" s, without vectors (add --vectors to keep them)\n")
+    assert for_people.err.endswith(" s, without vectors (add --vectors to keep them)\n")
     assert with_vectors.err.endswith(" s\n")
     assert json.loads(with_vectors.out)["vector"] == [1, 2]
 

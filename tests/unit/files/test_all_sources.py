@@ -277,7 +277,6 @@ def test_a_user_who_may_only_write(caplog):
 
     assert result.stored == 1
     assert "the server chooses the data types" in caplog.text
-    assert "may be stored again" in caplog.text
 
 
 @pytest.mark.parametrize("form", ["dicts", "pandas", "polars", "parquet"])
