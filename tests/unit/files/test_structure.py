@@ -8,7 +8,7 @@ from tests.support.paths import ROOT
 
 BRANCHES = (ast.If, ast.IfExp, ast.For, ast.AsyncFor, ast.While, ast.comprehension, ast.ExceptHandler, ast.match_case)
 MUTATORS = {"append", "clear", "discard", "extend", "insert", "pop", "popleft", "remove", "setdefault", "update"}
-OF_OTHER_FOLDERS = {"row.stored"}  # a `Write`
+OF_OTHER_FOLDERS = {"row.stored", "cell.data_type"}  # of a `Write`, and of a cell of openpyxl
 
 
 @pytest.fixture(scope="module")

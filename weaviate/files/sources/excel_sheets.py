@@ -15,7 +15,7 @@ from weaviate._core.imports import optional_package
 from weaviate.files.import_report import FileError, Note
 from weaviate.files.rows import Header
 from weaviate.files.sources.table_layout import TITLE_ROWS, count_known, find_header, selects_from, without_group_labels
-from weaviate.files.values.cell_formats import ShownCell, ShownTypedCell, TypedCell
+from weaviate.files.values.cell_formats import ShownCell, TypedCell, shown_cell
 from weaviate.files.values.column_names import listed_names, spelling_key
 
 if TYPE_CHECKING:
@@ -106,7 +106,7 @@ class _MergedCells:
                 del self._open[place]
                 continue
             cells += [""] * (place + 1 - len(cells))
-            cells[place] = cells[place] or _shown(text, "")
+            cells[place] = cells[place] or shown_cell(text, "")
         for place, text in enumerate(cells):
             if text and (number, place) in self._merged:
                 self._open[place] = self._merged[number, place], text
@@ -117,17 +117,11 @@ def is_merged(cell: str) -> bool:
     return isinstance(cell, ShownCell) and not cell.saved
 
 
-def _shown(text: str, saved: str) -> ShownCell:
-    cell = ShownTypedCell(text) if isinstance(text, TypedCell) else ShownCell(text)
-    cell.saved = saved
-    return cell
-
-
 def _padded(cell: Any) -> Any:
     """Return the value of a cell, with its zeros if it is a whole number in a format such as 00000."""
     value = cell.value
     if type(value) is int and value >= 0 and _ZEROS.fullmatch(cell.number_format):
-        return _shown(str(value).zfill(len(cell.number_format)), str(value))
+        return shown_cell(str(value).zfill(len(cell.number_format)), str(value))
     return value
 
 
