@@ -106,10 +106,13 @@ def in_groups(held: Iterable[HeldWrite]) -> Iterator[list[HeldWrite]]:
             yield same[start : start + GROUP_SIZE]
 
 
-def finish(connection: BaseConnection, group: Sequence[HeldWrite]) -> Flow[None]:
-    """Run the rules on a group of held writes. If a request raises, the group can be finished again later."""
+def finish(connection: BaseConnection, group: Sequence[HeldWrite], level: str | None) -> Flow[None]:
+    """Run the rules on a group of held writes. If a request raises, the group can be finished again later.
+
+    `level` is the consistency level of the block.
+    """
     first = group[0]
-    target = Target(connection, "add", first.class_name, first.model, first.tenant)
+    target = Target(connection, "add", first.class_name, first.model, first.tenant, level)
     writes = [replace(each.write) for each in group]  # another attempt must not use what this one has read
     yield from target.read_ahead(writes)
     for each, write in zip(group, writes, strict=True):
