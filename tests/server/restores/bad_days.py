@@ -123,7 +123,8 @@ def failed_rows_of_an_import(scene):
     for (name, tenant), file in files.items():
         _export(scene, file, name, tenant)
         edit_rows(file, _spoil)
-    scene.library.damage(scene.client)
+    # With other texts beside the same vectors, the export would count as edited, and be embedded again.
+    scene.library.damage(scene.client, with_vectors=True)
 
     for (name, tenant), file in files.items():
         _import(scene, file, name, tenant, "--failed", "failed.jsonl", statuses=(1,))

@@ -1,6 +1,7 @@
 """Draws two classes with wide, sparse and linked objects, usually in several tenants that share their uuids."""
 
 import random
+from copy import copy
 from dataclasses import dataclass
 from uuid import UUID
 
@@ -83,9 +84,16 @@ class Library:
         self.damage(client)
         _store(client, self.items, lambda item: item.properties)
 
-    def damage(self, client):
-        """Replace the properties of all objects."""
-        _store(client, self.items, lambda _: {"title": "damaged"})
+    def damage(self, client, *, with_vectors=False):
+        """Replace the properties of all objects, and optionally their vectors."""
+        items = [_with_other_vectors(item) for item in self.items] if with_vectors else self.items
+        _store(client, items, lambda _: {"title": "damaged"})
+
+
+def _with_other_vectors(item):
+    other = copy(item)
+    other.vectors = {name: vector[::-1] for name, vector in item.vectors.items()}
+    return other
 
 
 def _store(client, items, properties_of):

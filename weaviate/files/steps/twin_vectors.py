@@ -53,7 +53,8 @@ class TwinVectors:
         reader = read.destination.reader
         is_implicit = plan.request.vector is None and reader.vector_columns and reader.uuids.has_key
         may_be_export = self._can_read and (self._is_export or self._different < _MAX_MISMATCHES)
-        if not (is_implicit and may_be_export):
+        # A backup is meant to bring back its vectors, whatever has happened to the texts since.
+        if not (is_implicit and may_be_export) or self._job.layout.shards:
             return
         if vectorizers(plan.definition or {}):
             yield from (place for place, entry in enumerate(read.entries) if entry[2] is not None)
