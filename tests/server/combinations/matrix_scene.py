@@ -142,12 +142,14 @@ class Scene(Data):
                 result = then(self.matrix.make_call(self.client, self.cell.call, arguments, keywords))
                 errors = [each.reason for each in getattr(result, "failed", ())]
             except (TypeError, ValueError, weaviate.WeaviateBaseError) as error:
-                result, errors = None, [str(error)]
+                result, errors = getattr(error, "result", None), [str(error)]
         if errors:
             assert all(any(text in each for text in rules.refusals(self.cell)) for each in errors), f"error: {errors}"
             # An upsert may refuse to create an object, and still update the others.
-            updated = self.before[self.tenant] if getattr(result, "updated", 0) else ()
-            self.changes = {uuid: change for uuid, change in self.changes.items() if uuid in updated}
+            written = self.before[self.tenant].keys() if getattr(result, "updated", 0) else set()
+            if getattr(result, "stored", 0):  # an import may refuse to replace objects, and still add the others
+                written = self.changes.keys() - self.before[self.tenant].keys()
+            self.changes = {uuid: change for uuid, change in self.changes.items() if uuid in written}
             raise Refused
         assert not self.cell.is_from_twin, "the call took an object of another class"
         check("warnings", list(said.warned), [])

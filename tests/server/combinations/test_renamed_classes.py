@@ -86,6 +86,6 @@ def test_ray_copies_a_dataset_from_one_name_to_another(bench, url, ray):
 
     with weaviate.Client(url) as client:
         dataset = ray.data.read_datasource(WeaviateDatasource(client, source, properties=["sku", "kept"]))
-        dataset.write_datasink(WeaviateDatasink(client, target))
+        dataset.write_datasink(WeaviateDatasink(client, target, if_exists="replace"))
 
     scene.check_stored()
