@@ -17,14 +17,11 @@ import subprocess
 import sys
 import tempfile
 from datetime import date, timedelta
+from importlib import import_module
 from itertools import product
 from pathlib import Path
 from statistics import median
 from typing import TYPE_CHECKING, NamedTuple
-
-import openpyxl
-import pyarrow as pa
-import pyarrow.parquet as pq
 
 import weaviate
 from benchmarks.bench_release import LAST_RELEASE, write_sources
@@ -103,9 +100,10 @@ def write_rows(path: Path, count: int) -> None:
     """Write `count` mixed rows in the format that the suffix of `path` names."""
     rows = mixed_rows(count)
     if path.suffix == ".parquet":
-        pq.write_table(pa.Table.from_pylist(list(rows)), path)
+        arrow, parquet = import_module("pyarrow"), import_module("pyarrow.parquet")
+        parquet.write_table(arrow.Table.from_pylist(list(rows)), path)
     elif path.suffix == ".xlsx":
-        book = openpyxl.Workbook(write_only=True)
+        book = import_module("openpyxl").Workbook(write_only=True)
         sheet = book.create_sheet()
         sheet.append(list(TYPES))
         for row in rows:

@@ -107,7 +107,7 @@ def test_types(kind, value, expected):
 
 
 CELLS = {
-    pa.int64(): st.integers(-(2**63), 2**63 - 1),
+    pa.int64(): st.integers(-(2**53), 2**53),  # an import refuses larger ones, which the server would round
     pa.float64(): st.floats(allow_nan=False, allow_infinity=False),
     pa.bool_(): st.booleans(),
     pa.string(): st.text(),
