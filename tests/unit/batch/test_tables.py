@@ -106,14 +106,18 @@ def test_types(kind, value, expected):
     assert properties(table) == [{"value": expected, "n": 1}, {"n": 2}]
 
 
+# An import refuses larger integers and farther dates, which the server would round or index wrongly.
+FIRST, LAST = dt.datetime(1678, 1, 2), dt.datetime(2261, 12, 30)
 CELLS = {
-    pa.int64(): st.integers(-(2**53), 2**53),  # an import refuses larger ones, which the server would round
+    pa.int64(): st.integers(-(2**53), 2**53),
     pa.float64(): st.floats(allow_nan=False, allow_infinity=False),
     pa.bool_(): st.booleans(),
     pa.string(): st.text(),
-    pa.date32(): st.dates(),
-    pa.timestamp("us", "UTC"): st.datetimes(timezones=st.just(dt.UTC)),
-    pa.timestamp("us", "Asia/Tokyo"): st.datetimes(dt.datetime(1970, 1, 2), timezones=st.just(ZoneInfo("Asia/Tokyo"))),
+    pa.date32(): st.dates(FIRST.date(), LAST.date()),
+    pa.timestamp("us", "UTC"): st.datetimes(FIRST, LAST, timezones=st.just(dt.UTC)),
+    pa.timestamp("us", "Asia/Tokyo"): st.datetimes(
+        dt.datetime(1970, 1, 2), LAST, timezones=st.just(ZoneInfo("Asia/Tokyo"))
+    ),
     pa.list_(pa.string()): st.lists(st.text()),
     pa.struct({"a": pa.string()}): st.fixed_dictionaries({"a": st.text()}),
 }
@@ -135,7 +139,6 @@ def tables(draw):
     return rows[start:], pa.concat_tables(parts)[start:]
 
 
-@pytest.mark.filterwarnings("ignore:.* has a date (before|after) ")
 @settings(max_examples=40)
 @given(tables())
 def test_a_table_gives_the_same_objects_as_its_rows(rows_and_table):

@@ -175,7 +175,7 @@ def test_properties_of_python_and_numpy_are_sent_as_json(name):
     assert repr(properties) == repr(before)
 
 
-CLIENT, SERVER = client_of(httpx.Response(200, json=STORED))
+CLIENT, SERVER = client_of(httpx.Response(200, json=STORED), definition=HIDDEN_CLASS)
 
 
 @given(st.text(st.characters(exclude_categories=["Cs"])), st.text(st.characters(exclude_categories=["Cs"])))
