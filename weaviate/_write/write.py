@@ -1,4 +1,4 @@
-"""What a rule gets: the `Target` of a call, and each `Write` to it."""
+"""The arguments of a rule: the `Target` of a call, and each `Write` to it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a source gives: a `Layout` with all that it knows, and its rows in chunks."""
+"""The output of a source: a `Layout` with all that it knows, and its rows in chunks."""
 
 from __future__ import annotations
 
@@ -79,7 +79,7 @@ class Header(NamedTuple):
 
 
 class SharedImport(NamedTuple):
-    """What parallel imports of the same data have in common, such as the write tasks of Ray."""
+    """The shared state of parallel imports of the same data, such as the write tasks of Ray."""
 
     counter: UuidCounter
     share_inferred: Callable[[set[str]], set[str]]

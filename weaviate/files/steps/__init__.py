@@ -1,1 +1,1 @@
-"""What happens to converted rows before a sink gets them. `row_steps` has the order."""
+"""The steps that converted rows pass before a sink gets them. `row_steps` has the order."""
