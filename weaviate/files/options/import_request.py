@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field, fields
 from functools import lru_cache
 from math import isnan
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from weaviate._core.arguments import (
     CANONICAL_UUID,
@@ -32,12 +32,54 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from weaviate._server.declared_vectors import DeclaredClass
+    from weaviate._write.write import Kind
     from weaviate.batch.settings import BatchSettings
     from weaviate.classes.expressions import Selectable
     from weaviate.classes.record import Model
     from weaviate.classes.row_names import RowNames
     from weaviate.files.options import IfExists, UuidSource, VectorSource
     from weaviate.types import ClassName
+
+
+class RowPolicy(NamedTuple):
+    """How a job reads its rows. The defaults are those of an import, and `UPDATE_POLICY` has those of an update."""
+
+    kind: Kind = "import"
+    has_whole_rows: bool = True
+    """A row has all values of its object. So it needs the required ones, and must not hide them in one column."""
+    needs_key: bool = False
+    """A row without a key fails, whatever the arguments say."""
+    stores_keys: bool = True
+    """A key gets a new property, also in an existing class."""
+    reads_changes: bool = False
+    """A typed object knows its changes and its uuid, so its row has only its key and vectors."""
+    embeds_rows: bool = True
+    """The client's `embed` finds its texts in the rows alone."""
+    takes_all_vectors: bool = True
+    """Rows keep the vectors that `columns` does not list, and those that they were read with."""
+    expects_named_vectors: bool = False
+    """A column `vectors` has named vectors, even if the class has none."""
+    doubts_new_properties: bool = False
+    """The class is always looked up. A property that it lacks gets a note, or fails its row if names are checked."""
+    reports_unclear_numbers: bool = False
+    """A number such as 1.200 always gets a note. In Python objects, it fails only its own row."""
+    is_eager: bool = False
+    """The rows of a stream are looked up without waiting for more rows."""
+
+
+UPDATE_POLICY = RowPolicy(
+    kind="bulk patch",
+    has_whole_rows=False,
+    needs_key=True,
+    stores_keys=False,
+    reads_changes=True,
+    embeds_rows=False,
+    takes_all_vectors=False,
+    expects_named_vectors=True,
+    doubts_new_properties=True,
+    reports_unclear_numbers=True,
+    is_eager=True,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,8 +99,7 @@ class ImportRequest:
     is_tenant_implied: bool = False
     """True if the call names no tenant and uses the client's. Objects that were read from another tenant then fail."""
     if_exists: IfExists | None = None
-    patches: bool = False
-    """True for the rows of an update."""
+    policy: RowPolicy = field(default_factory=RowPolicy)
     creates: bool = True
     """False for an update without `upsert`, which creates no objects."""
     delete_missing: object = None
@@ -88,7 +129,7 @@ class ImportRequest:
         if isinstance(self.options.get("columns"), Iterator):  # the option is read many times
             object.__setattr__(self, "options", {**self.options, "columns": self._columns()})
         object.__setattr__(self, "given_vectors", GivenVectors(self.vector))
-        if self.declared and not self.patches:
+        if self.declared and self.policy.embeds_rows:
             self.given_vectors.declare(self.declared.vectors)
         object.__setattr__(self, "typed_columns", _typed_columns(self._columns(), self.given_class or self.class_name))
         if self.if_exists not in {None, "replace", "skip"}:
@@ -139,7 +180,8 @@ class ImportRequest:
 
     def uses_own_uuid(self, item: object) -> bool:
         """Return True for a typed object whose row in an update needs no key."""
-        return isinstance(item, TypedClass) and not (callable(self.uuid) or self.finds_by_key(item))
+        knows_changes = self.policy.reads_changes and isinstance(item, TypedClass)
+        return knows_changes and not (callable(self.uuid) or self.finds_by_key(item))
 
     def may_get_new_uuid(self, typed: Any) -> bool:
         """Return False if the program gave an object its uuid, and no argument of the import can override that."""
@@ -149,7 +191,7 @@ class ImportRequest:
 
     def may_be_target(self, item: object) -> bool:
         """Return True for a typed object that must get its uuid now, because the next object may refer to it."""
-        typed = None if self.patches else typed_object(item)
+        typed = None if self.policy.reads_changes else typed_object(item)
         return typed is not None and refers_to_itself(type(typed)) and self.may_get_new_uuid(typed)
 
     def compute(self, item: Any) -> tuple[Any, Any]:

@@ -27,7 +27,8 @@ def find_targets(plan: ImportPlan, name: str) -> list[Target]:
     names = plan.names
     if vectors := _vectors_in(plan, name):
         # An export has vectors, which may be older than the texts that an update of other columns leaves alone.
-        is_taken = not plan.request.patches or plan.request.vector is not None or names.is_vector_listed(name)
+        is_asked_for = plan.request.vector is not None or names.is_vector_listed(name)
+        is_taken = is_asked_for or plan.request.policy.takes_all_vectors
         return [Target(NAMED_VECTOR + vector, VECTOR) for vector in vectors if is_taken]
     if is_twin(plan, name) or drops_old_vector(plan, name):
         return []
@@ -46,7 +47,7 @@ def _has_no_property(plan: ImportPlan, name: str) -> bool:
         return True
     if plan.names.is_excluded(name) or (plan.columns[name].first is None and plan.edits.has_path_into(name)):
         return True
-    if is_only_key(plan, name) or (plan.request.patches and _is_unused_key(plan, name)):
+    if is_only_key(plan, name) or (not plan.request.policy.stores_keys and _is_unused_key(plan, name)):
         return True
     is_computed = name.partition(".")[0] in plan.layout.computed_columns
     class_name = plan.request.given_class or plan.request.class_name
@@ -69,7 +70,7 @@ def _has_named_vectors(plan: ImportPlan, name: str) -> bool:
     That applies only to updates and to classes with named vectors. Otherwise the column is a property, as in all
     released versions.
     """
-    is_meant = plan.request.patches or bool((plan.definition or {}).get("vectorConfig"))
+    is_meant = plan.request.policy.expects_named_vectors or bool((plan.definition or {}).get("vectorConfig"))
     if not (is_meant and name == "vectors" and plan.names.is_free(name)):
         return False
     if plan.names.is_dropped(name):

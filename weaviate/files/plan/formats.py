@@ -43,7 +43,7 @@ class ColumnFormats:
         self._date_format = options.get("date_format")
         self._date_order = options.get("date_order") or order_of_format(self._date_format)
         self._notations: dict[str, Notation] = {}
-        self.decimals = DecimalMarks(layout, options.get("decimal"), is_update=request.patches)
+        self.decimals = DecimalMarks(layout, options.get("decimal"), reports_all=request.policy.reports_unclear_numbers)
         self._empty_notes: dict[str, Note] = {}
 
     def decide(self, layout: Layout, columns: Sequence[CellSurvey]) -> None:
@@ -219,11 +219,11 @@ class DecimalMarks:
     `notes` has, by column, the notes that say how an ambiguous number was read. Reading rows can add more notes.
     """
 
-    def __init__(self, layout: Layout, given: str | None, *, is_update: bool) -> None:
+    def __init__(self, layout: Layout, given: str | None, *, reports_all: bool) -> None:
         self._layout = layout
         self._separator = layout.separator
         self._given = given
-        self._is_update = is_update
+        self._reports_all = reports_all
         self._marks: dict[str, str] = {}
         self._own_marks: dict[CellSurvey, str] = {}
         self._suggests_commas = False
@@ -302,7 +302,7 @@ class DecimalMarks:
             self._note(column.name, cell, quoted, mark, is_int=column.is_int)
         # An update from Python objects does not raise. Its callers expect the unreadable rows in `failed`, and the
         # other rows to be updated.
-        elif self._layout.is_file or not self._is_update:
+        elif self._layout.is_file or not self._reports_all:
             is_comma_likely = self._suggests_commas or "," in column.marks or (column.is_int and "." in cell)
             raise FileError(
                 f"{column.name} is {quoted}: is the {cell[-4]} a decimal mark, or is this more than thousand? "
@@ -341,7 +341,7 @@ class DecimalMarks:
         text = f"{name} is {quoted}, which is read as {read_float(cell, mark):g}"
         if mark not in cell:
             self.notes.setdefault(name, Note(f"{text}. If it is a fraction", "decimal", cell[-4]))
-        elif is_int or self._is_update or self._layout.has_failed_rows:
+        elif is_int or self._reports_all or self._layout.has_failed_rows:
             other = "," if mark == "." else "."
             self.notes.setdefault(name, Note(f"{text}. If it is a thousand times that", "decimal", other))
 

@@ -55,7 +55,7 @@ class PlanMaker:
             classes=_adapted(layout.classes, request),
             names=ColumnNames((), {}, request.roles, is_file=False),
             is_hidden=is_hidden,
-            is_closed=request.patches and is_checked and found.definition is not None,
+            is_closed=request.policy.doubts_new_properties and is_checked and found.definition is not None,
             detects=layout.is_sheet or (layout.has_cells and bool(detects_types)),
             proves_types=sees_all and detects_types is None,
         )

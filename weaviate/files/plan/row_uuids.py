@@ -67,11 +67,11 @@ class RowUuids:
         """Reads a key of several properties. None for other keys."""
         self.has_key = bool(request.uuid or plan.names.uuid)
         """True if uuids come from a column, a function or the content, and are not all random."""
-        self.needs_key = request.if_exists == "skip" or request.patches or request.delete_missing is not None
+        self.needs_key = request.if_exists == "skip" or request.policy.needs_key or request.delete_missing is not None
         """True if a row without a key fails, because its object has to be found."""
         key = plan.columns.get(plan.names.uuid or "")
         # Among uuids, a blank one marks a new object.
-        self._has_named_key = bool(request.uuid and key and not (request.patches or is_uuid(key.first)))
+        self._has_named_key = bool(request.uuid and key and not (request.policy.needs_key or is_uuid(key.first)))
         is_computed = self._uses_content or bool(self.compound)
         self.needs_choice = is_computed or plan.derives_uuids or ASSIGNED in plan.columns
         """True if `choose` has to be called for each row."""

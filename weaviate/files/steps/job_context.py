@@ -78,12 +78,9 @@ class JobContext:
         return self._is_export or (bool(self.layout.classes) and not self.request.options.get("schema"))
 
     @property
-    def is_streamed_update(self) -> bool:
-        """Return True for an update from a source that can be read only once, such as a generator.
-
-        The rows of such an update are looked up without waiting for more rows.
-        """
-        return self.request.patches and self.layout.is_stream
+    def is_eager(self) -> bool:
+        """True if rows are looked up without waiting for more, as those of an update from a generator are."""
+        return self.request.policy.is_eager and self.layout.is_stream
 
     def deferrable_references(self, destination: Destination) -> list[str]:
         """Return the reference properties that may have later targets, and are then stored after their object.
@@ -105,7 +102,7 @@ class JobContext:
         model = model_of(None, plan.request.given_class)
         return Target(
             self.connection,
-            "bulk patch" if plan.request.patches else "import",
+            plan.request.policy.kind,
             destination.class_name,
             model,
             destination.tenant,

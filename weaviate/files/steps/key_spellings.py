@@ -221,7 +221,7 @@ class KeySpellings:
         for read in parts:
             for position, (values, uuid, _) in enumerate(read.entries):
                 row = read.part.rows[position]
-                if request.patches and read.part.items and request.uses_own_uuid(read.part.items[position]):
+                if read.part.items and request.uses_own_uuid(read.part.items[position]):
                     continue  # its own uuid may find an object that its key does not lead to
                 if not (isinstance(values, Exception) or is_blank(given := row.get(self._column))):
                     yield given, values.get(self._property, given), uuid
@@ -290,7 +290,7 @@ class OtherUuids:
         yield from spellings.learn(self._job.connection)
         other = spellings.unseen_uuid()
         # Without bulk lookups, each additional spelling would cost a request for each row.
-        if self._job.is_streamed_update:
+        if self._job.is_eager:
             spellings.keep_seen()
         elif other:
             finds_in_bulk = yield from self._job.look_up.finds_in_bulk(destination, other)

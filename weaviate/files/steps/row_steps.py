@@ -168,7 +168,7 @@ class RowSteps:
 def _marked_rows(read: ReadPart) -> Iterator[tuple[int, Write]]:
     """Yield the position and the write of each row to which a rule may apply. An update checks its patches later."""
     request = read.destination.plan.request
-    if request.patches:
+    if not request.policy.has_whole_rows:
         return
     items = read.part.items
     for position, (values, uuid, vector) in enumerate(read.entries):

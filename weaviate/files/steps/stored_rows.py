@@ -66,7 +66,7 @@ class StoredRows:
         request = job.request
         self.is_due = False
         """True if `check` should run now."""
-        self._is_on = request.if_exists != "skip" and not request.patches
+        self._is_on = request.if_exists != "skip" and request.policy.has_whole_rows
         self._is_rehearsal = is_rehearsal
         self._job = job
         self._pass_on = pass_on
