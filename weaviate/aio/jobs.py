@@ -45,43 +45,44 @@ class AsyncJobRun:
 
     async def start(self) -> None:
         """Open the source, look up the class, survey the columns, and create what the schema lacks."""
-        planner = self._rows.planner
-        may_block = reads_files(self._rows)
-        await self._waiting.call(partial(planner.open, is_async=self._waiting.is_async), may_block=may_block)
-        await self._ask(planner.find_class())
-        may_block = may_block or not planner.source.layout.is_stream or bool(planner.request.options)
-        await self._waiting.call(planner.survey, may_block=may_block)
-        await self._ask(planner.start())
+        rows = self._rows
+        may_block = reads_files(rows)
+        await self._waiting.call(partial(rows.open, is_async=self._waiting.is_async), may_block=may_block)
+        await self._ask(rows.find_class())
+        may_block = may_block or not rows.source.layout.is_stream or bool(rows.request.options)
+        await self._waiting.call(rows.survey, may_block=may_block)
+        await self._ask(rows.start())
 
-    async def read_rows(self, rows: RowImport, size: int | None) -> AsyncIterator[ReadPart]:
+    async def read_rows(self, size: int | None) -> AsyncIterator[ReadPart]:
         """Yield all rows as objects, in chunks. If reading raises, the chunks that are ready are yielded first."""
+        rows = self._rows
         try:
             async for part in self._waiting.parts(rows, size):
                 if rows.feed(part):
                     await self._ask(rows.settle())
-                async for item in self._ready_rows(rows, is_last=False):
+                async for item in self._ready_rows(is_last=False):
                     yield item
         except Exception as error:
             if _is_input_error(error):
                 with suppress(Exception):
                     await self._ask(rows.settle(is_last=True))
-                    async for item in self._ready_rows(rows, is_last=True):
+                    async for item in self._ready_rows(is_last=True):
                         yield item
             for item in rows.steps.take_ready():
                 yield item
             raise
         await self._ask(rows.settle(is_last=True))
-        async for item in self._ready_rows(rows, is_last=True):
+        async for item in self._ready_rows(is_last=True):
             yield item
         rows.check_vectors_used()
 
-    async def _ready_rows(self, rows: RowImport, *, is_last: bool) -> AsyncIterator[ReadPart]:
+    async def _ready_rows(self, *, is_last: bool) -> AsyncIterator[ReadPart]:
         """Yield the rows that are ready, and then those of each due call of the model."""
-        for item in rows.steps.take_ready():
+        for item in self._rows.steps.take_ready():
             yield item
-        for call in rows.steps.model_calls(is_last=is_last):
+        for call in self._rows.steps.model_calls(is_last=is_last):
             await self._ask(call)
-            for item in rows.steps.take_ready():
+            for item in self._rows.steps.take_ready():
                 yield item
 
 
@@ -99,12 +100,13 @@ class AsyncImportRun(AsyncJobRun):
         try:
             await self._connection.run(self._bulk.list_scope())
             await self.start()
-            if rehearsal := self._rows.rehearsal():
-                async for _ in self.read_rows(rehearsal, None):
-                    pass
+            if rehearsal := self._bulk.rehearsal():
+                with rehearsal:
+                    async for _ in self.read_rows(None):
+                        pass
             await self._send_rows()
             self._rows.check_vectors_used()
-            if (earlier := self._rows.steps.earlier).is_due:
+            if (earlier := self._bulk.earlier).is_due:
                 checking = checking_connection(self._connection)
                 await checking.run(earlier.finish(checking, self._engine.settings.consistency_level))
             await self._connection.run(self._bulk.delete_missing())
@@ -240,7 +242,7 @@ class AsyncUpdateRun(AsyncJobRun):
 
     def _items(self, update: BulkUpdate) -> AsyncIterator[ReadPart | str]:
         """Return the chunks of rows, or the uuids that the filter matches."""
-        return self._uuids(update.matches) if update.matches else self.read_rows(self._rows, update.size)
+        return self._uuids(update.matches) if update.matches else self.read_rows(update.size)
 
     async def _uuids(self, matches: WriteTargets) -> AsyncIterator[str]:
         while uuids := await self._connection.run(matches.next_uuids()):

@@ -104,6 +104,8 @@ class Layout:
     """True for Excel, whose numbers, dates and booleans are `TypedCell`s."""
     has_removals: bool = False
     """True if None removes a property in an update: in JSON and in Python objects. A table has no other empty cell."""
+    has_instances: bool = False
+    """True if the `items` of a part may be other objects than dicts, such as typed objects."""
     is_like_export: bool = False
     """True if `weaviate export` may have written the file: Excel, or CSV with commas and CRLF line ends.
 

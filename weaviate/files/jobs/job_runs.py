@@ -47,38 +47,39 @@ class JobRun:
 
     def start(self) -> None:
         """Open the source, look up the class, survey the columns, and create what the schema lacks."""
-        planner = self._rows.planner
-        may_block = reads_files(self._rows)
-        self._waiting.call(partial(planner.open, is_async=self._waiting.is_async), may_block=may_block)
-        self._ask(planner.find_class())
-        may_block = may_block or not planner.source.layout.is_stream or bool(planner.request.options)
-        self._waiting.call(planner.survey, may_block=may_block)
-        self._ask(planner.start())
+        rows = self._rows
+        may_block = reads_files(rows)
+        self._waiting.call(partial(rows.open, is_async=self._waiting.is_async), may_block=may_block)
+        self._ask(rows.find_class())
+        may_block = may_block or not rows.source.layout.is_stream or bool(rows.request.options)
+        self._waiting.call(rows.survey, may_block=may_block)
+        self._ask(rows.start())
 
-    def read_rows(self, rows: RowImport, size: int | None) -> Iterator[ReadPart]:
+    def read_rows(self, size: int | None) -> Iterator[ReadPart]:
         """Yield all rows as objects, in chunks. If reading raises, the chunks that are ready are yielded first."""
+        rows = self._rows
         try:
             for part in self._waiting.parts(rows, size):
                 if rows.feed(part):
                     self._ask(rows.settle())
-                yield from self._ready_rows(rows, is_last=False)
+                yield from self._ready_rows(is_last=False)
         except Exception as error:
             if _is_input_error(error):
                 with suppress(Exception):
                     self._ask(rows.settle(is_last=True))
-                    yield from self._ready_rows(rows, is_last=True)
+                    yield from self._ready_rows(is_last=True)
             yield from rows.steps.take_ready()
             raise
         self._ask(rows.settle(is_last=True))
-        yield from self._ready_rows(rows, is_last=True)
+        yield from self._ready_rows(is_last=True)
         rows.check_vectors_used()
 
-    def _ready_rows(self, rows: RowImport, *, is_last: bool) -> Iterator[ReadPart]:
+    def _ready_rows(self, *, is_last: bool) -> Iterator[ReadPart]:
         """Yield the rows that are ready, and then those of each due call of the model."""
-        yield from rows.steps.take_ready()
-        for call in rows.steps.model_calls(is_last=is_last):
+        yield from self._rows.steps.take_ready()
+        for call in self._rows.steps.model_calls(is_last=is_last):
             self._ask(call)
-            yield from rows.steps.take_ready()
+            yield from self._rows.steps.take_ready()
 
 
 class ImportRun(JobRun):
@@ -95,12 +96,13 @@ class ImportRun(JobRun):
         try:
             self._connection.run(self._bulk.list_scope())
             self.start()
-            if rehearsal := self._rows.rehearsal():
-                for _ in self.read_rows(rehearsal, None):
-                    pass
+            if rehearsal := self._bulk.rehearsal():
+                with rehearsal:
+                    for _ in self.read_rows(None):
+                        pass
             self._send_rows()
             self._rows.check_vectors_used()
-            if (earlier := self._rows.steps.earlier).is_due:
+            if (earlier := self._bulk.earlier).is_due:
                 checking = checking_connection(self._connection)
                 checking.run(earlier.finish(checking, self._engine.settings.consistency_level))
             self._connection.run(self._bulk.delete_missing())
@@ -236,7 +238,7 @@ class UpdateRun(JobRun):
 
     def _items(self, update: BulkUpdate) -> Iterator[ReadPart | str]:
         """Return the chunks of rows, or the uuids that the filter matches."""
-        return self._uuids(update.matches) if update.matches else self.read_rows(self._rows, update.size)
+        return self._uuids(update.matches) if update.matches else self.read_rows(update.size)
 
     def _uuids(self, matches: WriteTargets) -> Iterator[str]:
         while uuids := self._connection.run(matches.next_uuids()):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import count_text
+from weaviate._core.uuids import PackedUuids
 from weaviate._query.conditions import by_uuids
 from weaviate._query.exact_texts import compared_clauses, owner_of, text_conditions
 from weaviate._server.catalog import look_up_class
@@ -18,12 +19,11 @@ from weaviate.exceptions import BatchError, WeaviateBaseError
 from weaviate.gql.where import plain_where
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterable, Sequence
 
     from weaviate.batch.results import FailedItem
-    from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
-    from weaviate.files.jobs.row_import import RowImport
+    from weaviate.files.steps.job_context import JobContext
     from weaviate.types import JsonObject
 
 _UUIDS_PER_REQUEST = 1000
@@ -34,14 +34,13 @@ _EVERY_OBJECT = {"path": ["id"], "operator": "Like", "valueText": "*"}
 class MissingObjects:
     """Lists the scope before the source is read, so that an object which another program adds meanwhile stays."""
 
-    def __init__(self, connection: BaseConnection, rows: RowImport, level: str | None) -> None:
+    def __init__(self, job: JobContext) -> None:
         self.deleted = 0
-        self._connection = connection
-        self._rows = rows
-        self._name = rows.request.class_name
-        self._tenant = rows.request.tenant
-        self._level = level
-        self._where = _filter_of(rows.request.delete_missing)
+        self._job = job
+        self._name = job.request.class_name
+        self._tenant = job.request.tenant
+        self._where = _filter_of(job.request.delete_missing)
+        self._used = PackedUuids()
         self._listed = set[str]()
 
     def list_scope(self) -> Flow[None]:
@@ -58,13 +57,13 @@ class MissingObjects:
 
     def _list(self) -> Flow[set[str]]:
         targets = WriteTargets(
-            self._connection,
+            self._job.connection,
             self._name,
             where=self._where,
             exact=True,
             tenant=self._tenant,
-            consistency_level=self._level or "QUORUM",
-            patience=Patience(self._connection, "the import"),
+            consistency_level=self._job.level or "QUORUM",
+            patience=Patience(self._job.connection, "the import"),
             deletes=True,
         )
         uuids = set[str]()
@@ -72,18 +71,22 @@ class MissingObjects:
             uuids.update(map(str.lower, page))
         return uuids
 
-    def delete(self, failed: Sequence[FailedItem]) -> Flow[None]:
+    def keep(self, entries: Iterable[tuple[Any, str, Any]]) -> None:
+        """Note that the source has these rows."""
+        self._used.extend([uuid for values, uuid, _ in entries if not isinstance(values, Exception)])
+
+    def delete(self, failed: Sequence[FailedItem], replaced: int) -> Flow[None]:
         """Delete the listed objects that have no row, unless the source may be incomplete or for another scope."""
         if failed:
             error = BatchError(failed)
             extend_message(error, "delete_missing has deleted nothing: correct these rows, and repeat the import")
             raise error
-        used = self._rows.steps.used_uuids
+        used = self._used
         missing = self._listed
         missing.difference_update(used)
         if not missing:
             return
-        self._refuse_shared_keys()
+        self._refuse_shared_keys(replaced)
         has_row_in_scope = bool(used)
         if self._where is not None:  # a row or another program may have moved objects
             in_scope = yield from self._list()
@@ -102,10 +105,9 @@ class MissingObjects:
             return f"batch.delete_objects({self._name!r}, {_EVERY_OBJECT}{tenant})"
         return f"batch.delete_objects({self._name!r}, scope{tenant}, exact=True), where scope is the same filter"
 
-    def _refuse_shared_keys(self) -> None:
+    def _refuse_shared_keys(self, replaced: int) -> None:
         """Raise for a key such as `Chunk.doc`, which leaves one chunk of each document. Hashes may well repeat."""
-        replaced = self._rows.counter.final_tally().replaced
-        if replaced and not self._rows.request.has_computed_uuids:
+        if replaced and not self._job.request.has_computed_uuids:
             raise ValueError(
                 f"{count_text(replaced, 'row')} had the key of another row, so delete_missing has deleted nothing: "
                 'remove the duplicates, or name all properties of the key, as in uuid=["doc", "position"]'
@@ -114,7 +116,7 @@ class MissingObjects:
     def _delete(self, uuids: list[str]) -> Flow[None]:
         for start in range(0, len(uuids), _UUIDS_PER_REQUEST):
             where = by_uuids(uuids[start : start + _UUIDS_PER_REQUEST])
-            deletion = Deletion(self._connection, self._name, where, "minimal", self._tenant, self._level)
+            deletion = Deletion(self._job.connection, self._name, where, "minimal", self._tenant, self._job.level)
             answer = yield from deletion.run(dry_run=False, repeat=True, exact=False)
             self.deleted += count_of(answer, "successful")
             if failed := count_of(answer, "failed"):

@@ -58,7 +58,7 @@ class TaskWaiting:
 
 def reads_files(rows: RowImport) -> bool:
     """Return True if reading may block on I/O, because the source is a file or an Arrow table, stream or dataset."""
-    return rows.job.path is not None or is_arrow(rows.planner.objects)
+    return rows.path is not None or is_arrow(rows.objects)
 
 
 def cleaning_up(error: BaseException | None) -> AbstractContextManager[None]:
@@ -74,12 +74,12 @@ async def _parts_of_objects(rows: RowImport, batch_size: int | None) -> AsyncIte
 
     The iterable is read in the event loop's thread, because a sqlite3 cursor can't be used from another thread.
     """
-    source = rows.planner.source
+    source = rows.source
     if isinstance(source, ObjectSource) and source.is_async:
         groups = RowGroups(source.row_of, rows.request, batch_size)
         is_first = True
         try:
-            async for item in rows.planner.objects:
+            async for item in rows.objects:
                 objects = item if is_batch(item) else (item,)
                 for each in objects:
                     if groups.add(each) or is_first:  # the first row makes the plan

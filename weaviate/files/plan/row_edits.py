@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from weaviate.files.rows import Survey
@@ -90,7 +91,7 @@ class RowEdits:
         def add_rows(rows: list[Any]) -> bool:
             return survey_rows(self.edit_rows(rows), columns)
 
-        return Survey(survey_of, add_rows)
+        return Survey(survey_of, add_rows if self.is_needed else partial(survey_rows, columns=columns))
 
 
 class _EditingSurvey(ColumnSurvey):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from itertools import compress
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import ABOUT
@@ -12,7 +13,6 @@ from weaviate._server.catalog import look_up_class
 from weaviate.batch.results import FailedItem
 from weaviate.files.plan.row_reader import Entry, RowReader
 from weaviate.files.rows import ASSIGNED_ID, Part, detached
-from weaviate.files.values.empty_values import is_empty
 from weaviate.types import JsonObject, is_mapping, is_object
 
 if TYPE_CHECKING:
@@ -43,7 +43,8 @@ class Destination:
         """All columns of the plan, including those that have had no value so far."""
         self.planned: set[Any] = set()
         """The columns whose targets are decided."""
-        self._empty = set[str]()  # columns that are planned again when they get a value with content
+        self.empty = set[str]()
+        """The columns that are planned again when they get a value with content."""
         self.renumbers = False
         """True if rows with the same `id` get different uuids, because the user has not named `id` as the key."""
         self.was_empty = False
@@ -69,22 +70,6 @@ class Destination:
         self.spellings = spellings
         self.was_empty = was_empty
 
-    def covers(self, part: Part) -> bool:
-        """Return True if the rows can be read with the plan as it is. False means that the plan must be extended."""
-        planned = self.planned
-        # A string may need a conversion, which only the class definition shows.
-        if not self.knows_class and self.plan.layout.is_stream and _has_strings(part):
-            return False
-        if part.types and planned.issuperset(part.types):
-            return True
-        for row in part.rows:
-            if row.__class__ is dict and not planned.issuperset(row):
-                for name in row.keys() - planned:
-                    has_value = not is_empty(row[name]) if name in self._empty else row[name] is not None
-                    if isinstance(name, str) and (has_value or name not in self.seen):
-                        return False
-        return True
-
     def follow_plan(self, *, is_final: bool) -> None:
         """Create a new reader, and update the sets of columns. Without `is_final`, the next rows are planned again."""
         plan = self.plan
@@ -94,8 +79,8 @@ class Destination:
         self.planned = {
             name for name, column in plan.columns.items() if column.first is not None or plan.layout.has_cells
         }
-        self._empty = plan.empty_columns() if plan.layout.is_cut else set[str]()
-        self.planned = self.planned - self._empty if is_final else set()
+        self.empty = plan.empty_columns() if plan.layout.is_cut else set[str]()
+        self.planned = self.planned - self.empty if is_final else set()
         self.renumbers = plan.derives_uuids and plan.request.uuid is None
 
 
@@ -164,6 +149,10 @@ class ReadPart:
             self, part=part, entries=pick(self.entries), numbers=pick(self.numbers), repeats=pick(self.repeats)
         )
 
+    def where(self, flags: Sequence[bool]) -> ReadPart:
+        """Return the chunk with the rows whose flag is set."""
+        return self if all(flags) else self.select(lambda column: list(compress(column, flags)))
+
     def removed_properties(self, position: int) -> list[str]:
         """Return the properties that a row of an update removes: those that the source gives as None.
 
@@ -207,7 +196,3 @@ def refused_row(read: ReadPart, position: int, error: Exception, *, is_command: 
 def _was_nat(item: object, name: str) -> bool:
     """Return True if a value that was read as None is pandas' `NaT` in the user's dict. Its class is a `datetime`."""
     return is_mapping(item) and isinstance(item.get(name), datetime)
-
-
-def _has_strings(part: Part) -> bool:
-    return str in {value.__class__ for row in part.rows if row.__class__ is dict for value in row.values()}

@@ -16,12 +16,10 @@ from weaviate.data.index_queue import UnconfirmedGapsError
 from weaviate.exceptions import WeaviateBaseError
 
 if TYPE_CHECKING:
-    from collections.abc import Container
-
     from weaviate.batch.cut_writes import CutWrites
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
-    from weaviate.files.steps.destination import Destination, ReadPart
+    from weaviate.files.steps.destination import Destination
     from weaviate.types import JsonObject
 
 _ONE_SEARCH = 1000
@@ -35,21 +33,19 @@ class EarlierRows:
         self._skipped = defaultdict["Destination", PackedUuids](PackedUuids)
         self._indexed = dict["Destination", None]()
 
-    def note_sent(self, read: ReadPart, cuts: CutWrites | None) -> None:
-        """Record rows that are going to be sent. If they may replace stored objects, have `cuts` search before."""
-        destination = read.destination
-        may_have_vectors = _may_have_vectors(read)
+    def note_sent(self, destination: Destination, cuts: CutWrites | None, *, has_vectors: bool) -> None:
+        """Record that rows are going to be sent. If they may replace stored objects, have `cuts` search before."""
+        may_have_vectors = has_vectors or _may_get_vectors(destination)
         if may_have_vectors or _has_places(destination):
             self._indexed[destination] = None
         if cuts and may_have_vectors and _may_replace(destination):
             cuts.watch(destination.class_name, destination.tenant, _stored_definition(destination))
 
-    def note_skipped(self, read: ReadPart, existing: Container[str]) -> None:
-        """Record the rows that are skipped, because their uuids are `existing`."""
-        uuids = [uuid for _, uuid, _ in read.entries if uuid in existing]
-        if uuids and (read.destination.plan.request.vector is not None or _may_have_vectors(read)):
+    def note_skipped(self, destination: Destination, uuids: list[str], *, has_vectors: bool) -> None:
+        """Record the rows that are skipped, because their objects exist."""
+        if uuids and (has_vectors or destination.plan.request.vector is not None or _may_get_vectors(destination)):
             with suppress(TypeError, ValueError):  # a row with an invalid uuid fails
-                self._skipped[read.destination].extend(uuids)
+                self._skipped[destination].extend(uuids)
 
     @property
     def is_due(self) -> bool:
@@ -108,12 +104,10 @@ def _may_replace(destination: Destination) -> bool:
     return (destination.may_have_objects and not destination.was_empty) or not destination.knows_class
 
 
-def _may_have_vectors(read: ReadPart) -> bool:
-    """Return True if a row has a vector, or may get one from the server."""
-    definition = read.destination.plan.definition
-    if definition is None or vectorizers(definition) or read.is_unchanged:
-        return True
-    return any(vector is not None for _, _, vector in read.entries)
+def _may_get_vectors(destination: Destination) -> bool:
+    """Return True if the server may compute a vector for a row."""
+    definition = destination.plan.definition
+    return definition is None or bool(vectorizers(definition))
 
 
 def _has_places(destination: Destination) -> bool:

@@ -59,10 +59,9 @@ class EmbeddingQueue:
     """The last stage before `ready`. Rows leave it in their order, as soon as they have their vectors.
 
     The progress bar also gets the rows that `tally` counts as skipped, which never come here.
-    Each function gets at most `rate` texts per minute.
     """
 
-    def __init__(self, job: JobContext, ready: deque[ReadPart], tally: ImportCounts, rate: float | None) -> None:
+    def __init__(self, job: JobContext, ready: deque[ReadPart], tally: ImportCounts) -> None:
         self._advance: Callable[[int], None] | None = None
         self._job = job
         self._embeds = job.request.given_vectors.embeds
@@ -75,7 +74,6 @@ class EmbeddingQueue:
         self._released = 0  # the number of rows that have left the first held chunk
         self._waiting = {name: deque[_Row]() for name in self._embeds}
         self._holds_target = False  # the next typed object may refer to a held one, which has no uuid yet
-        self._rate = rate
         self._pacers = {name: Pacer() for name in self._embeds}
         self._blank_texts = dict.fromkeys(self._embeds, 0)  # only for the vectors that have had no text so far
         self._tally = tally
@@ -110,9 +108,9 @@ class EmbeddingQueue:
                 declared.check_sources({*plan.properties, *filter(None, map(plan.names.property_of, plan.columns))})
         drop_unnamed_columns(self._job, read, self._declared.values())
 
-    def _compare(self, *, may_leave_out: bool) -> Flow[None]:
+    def _compare(self) -> Flow[None]:
         """Compare the rows of a lookup with their objects. Unchanged rows are ready at once, because none is sent."""
-        parts = yield from self._reuse.compare(self._uncompared, may_leave_out=may_leave_out)
+        parts = yield from self._reuse.compare(self._uncompared)
         self._uncompared = []
         for read in parts:
             if read.is_unchanged:
@@ -161,14 +159,11 @@ class EmbeddingQueue:
         size = 1 if is_last or self._holds_target or is_crowded else self._embeds[name].batch_size
         return len(self._waiting[name]) >= size
 
-    def calls(self, *, is_last: bool, may_leave_out: bool) -> Iterator[Flow[None]]:
-        """Yield a flow for each full batch, or with `is_last` for all rows. Run each one before taking the next.
-
-        `may_leave_out` is False if a row needs its write even if it equals the object that was read.
-        """
+    def calls(self, *, is_last: bool) -> Iterator[Flow[None]]:
+        """Yield a flow for each full batch, or with `is_last` for all rows. Run each one before taking the next."""
         self._show_progress()
         if self._uncompared:
-            yield self._guarded(self._compare(may_leave_out=may_leave_out))
+            yield self._guarded(self._compare())
         while names := [name for name in self._embeds if self._has_batch(name, is_last=is_last)]:
             # The vector that is furthest behind comes first, so that an error wastes few paid vectors.
             yield self._guarded(self._embed_batch(max(names, key=lambda name: len(self._waiting[name]))))
@@ -200,10 +195,8 @@ class EmbeddingQueue:
         rows = [row for row in batch if row.text and not row.has_failed]
         vectors = [_DRY_RUN_VECTOR] * len(rows)
         if rows and not self._job.is_dry:
-            if self._rate is not None:
-                yield Pause(
-                    self._pacers[name].reserve(60 * len(rows) / self._rate, self._job.connection.clock(), math.inf)
-                )
+            if (rate := self._job.rate) is not None:
+                yield Pause(self._pacers[name].reserve(60 * len(rows) / rate, self._job.connection.clock(), math.inf))
             vectors = yield from call_model(embed, [row.text for row in rows if row.text])
         for (read, position, _), vector in zip(rows, vectors, strict=True):
             if vector:

@@ -7,6 +7,7 @@ that, the object looks finished to a repetition.
 from __future__ import annotations
 
 from contextlib import suppress
+from dataclasses import replace
 from itertools import compress
 from typing import TYPE_CHECKING, TypeAlias
 
@@ -18,54 +19,56 @@ from weaviate.data.late_references import has_stand_ins
 from weaviate.data.objects import typed_object
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import ROW_ERRORS, CompactCounter, Note
+from weaviate.files.steps.job_context import Step
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
     from weaviate.connect.flow import Flow
     from weaviate.files.steps.destination import Destination, ReadPart
-    from weaviate.files.steps.earlier_rows import EarlierRows
     from weaviate.files.steps.job_context import JobContext
-    from weaviate.files.steps.uuid_look_up import UuidLookUp
     from weaviate.types import JsonObject
 
 
-class ExistingRows:
+class ExistingRows(Step):
     """Drops the rows whose uuid existed before the import started, for `if_exists="skip"`.
 
     A row whose uuid was first stored by this import is kept, and replaces the earlier row as usual. For a typed class,
-    an expired object does not exist.
+    an expired object does not exist. `on_skip` gets each chunk, and the uuids that are skipped.
     """
 
-    def __init__(self, look_up: UuidLookUp, earlier: EarlierRows) -> None:
-        self._look_up = look_up
-        self._earlier = earlier
+    def __init__(self, job: JobContext, on_skip: Callable[[ReadPart, Collection[str]], None]) -> None:
+        self.references = SkippedReferences(job)
+        super().__init__(job)
+        self._on_skip = on_skip
         self._sent = CompactCounter()
 
-    def without(self, parts: Sequence[ReadPart]) -> Flow[list[ReadPart]]:
-        """Look up the uuids of the rows, and return the parts (chunks of rows) without the rows that already exist."""
+    def applies_to(self, destination: Destination) -> bool:
+        del destination
+        return self._job.request.if_exists == "skip"
+
+    def wants(self, read: ReadPart) -> bool:
+        del read
+        return True
+
+    def run(self, parts: list[ReadPart]) -> Flow[list[ReadPart]]:
         wanted = [(read.destination, _uuids(read)) for read in parts if read.destination.may_have_objects]
-        existing = yield from self._look_up.find(wanted, only_living=True)
+        existing = yield from self._job.look_up.find(wanted, only_living=True)
         for destination, found in existing.items():
             uuids = list(found)
             found.difference_update(compress(uuids, self._sent.add(_keys(destination, uuids), 0)))
+        kept = [self._without(read, existing.get(read.destination)) for read in parts]
+        yield from self.references.check(parts, existing)
         for read in parts:
-            self._earlier.note_skipped(read, existing.get(read.destination, ()))
-        return [
-            self._without_existing(read, existing[read.destination]) if read.destination in existing else read
-            for read in parts
-        ]
+            self._on_skip(read, existing.get(read.destination, ()))
+        return [replace(read, older={}) for read in kept if read.entries]
 
-    def _without_existing(self, read: ReadPart, existing: set[str]) -> ReadPart:
-        """Return a chunk of rows without the rows whose uuid is in `existing`.
-
-        The remaining uuids are recorded as sent.
-        """
-        kept = [uuid not in existing for _, uuid, _ in read.entries]
-        if not all(kept):
+    def _without(self, read: ReadPart, existing: set[str] | None) -> ReadPart:
+        """Return a chunk without the rows whose uuid is in `existing`, and record the other uuids as sent."""
+        if existing is not None:
             _mark_skipped(read, existing)
-            read = read.select(lambda column: list(compress(column, kept)))
-        self._sent.add(_keys(read.destination, _uuids(read)))
+            read = read.where([uuid not in existing for _, uuid, _ in read.entries])
+            self._sent.add(_keys(read.destination, _uuids(read)))
         return read
 
 
@@ -105,13 +108,14 @@ class SkippedReferences:
         self._unfinished: dict[tuple[Destination, str], None] = {}
         self._can_read = True
 
-    def check(self, parts: Sequence[ReadPart], kept: Sequence[ReadPart]) -> Flow[None]:
-        """Record unfinished objects among the rows of `parts` (chunks of rows) that are not in `kept`."""
+    def check(self, parts: Sequence[ReadPart], existing: Mapping[Destination, set[str]]) -> Flow[None]:
+        """Record unfinished objects among the rows of `parts` (chunks of rows) whose uuids are `existing`."""
         if not self._can_read:
             return
         try:
-            for destination, rows in self._skipped_rows(parts, kept).items():
-                yield from self._check_rows(destination, {uuid: targets for uuid, targets in rows.items() if targets})
+            for destination, uuids in existing.items():
+                own = [read for read in parts if read.destination is destination]
+                yield from self._check_rows(destination, self._skipped_rows(destination, own, uuids))
         except WeaviateBaseError as error:
             self._can_read = False
             self._job.say(Note(f"skipped objects may lack their references, which could not be read: {error}"))
@@ -127,23 +131,17 @@ class SkippedReferences:
             "added them, run the import again without skipping, which replaces the stored objects."
         )
 
-    def _skipped_rows(
-        self, parts: Sequence[ReadPart], kept: Sequence[ReadPart]
-    ) -> dict[Destination, dict[str, _Targets]]:
+    def _skipped_rows(self, destination: Destination, parts: list[ReadPart], uuids: set[str]) -> dict[str, _Targets]:
         """Return the targets of each skipped row that an import may add late. The last row with a uuid counts."""
-        rows: dict[Destination, dict[str, _Targets]] = {}
-        for read, rest in zip(parts, kept, strict=True):
-            destination = read.destination
-            names = self._job.deferrable_references(destination)
-            if not names:
-                continue
-            sent = {uuid for _, uuid, _ in rest.entries}
+        rows: dict[str, _Targets] = {}
+        names = self._job.deferrable_references(destination)
+        for read in parts if names else ():
             for values, uuid, _ in read.entries:
-                if uuid not in sent and not isinstance(values, Exception):
+                if uuid in uuids and not isinstance(values, Exception):
                     with suppress(*ROW_ERRORS):  # a row with an invalid reference was never stored
-                        rows.setdefault(destination, {})[uuid] = _targets(values, names)
+                        rows[uuid] = _targets(values, names)
                         self._unfinished.pop((destination, uuid), None)
-        return rows
+        return {uuid: targets for uuid, targets in rows.items() if targets}
 
     def _check_rows(self, destination: Destination, rows: dict[str, _Targets]) -> Flow[None]:
         if not rows:

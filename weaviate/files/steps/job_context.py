@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-from typing import TYPE_CHECKING
+from abc import ABC, abstractmethod
+from dataclasses import KW_ONLY, dataclass, replace
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.uuids import CONTENT
@@ -13,7 +14,7 @@ from weaviate.data.user_models import row_names
 from weaviate.files.import_report import Note
 from weaviate.files.options.import_request import ImportRequest
 from weaviate.files.plan.plan_maker import PlanMaker
-from weaviate.files.steps.destination import Destination
+from weaviate.files.steps.destination import Destination, ReadPart
 from weaviate.files.steps.row_origins import RowOrigins
 from weaviate.files.steps.uuid_look_up import UuidLookUp
 from weaviate.warnings import warn_caller
@@ -22,60 +23,50 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from weaviate.connect.base_connection import BaseConnection
-    from weaviate.files.rows import Layout, Part
+    from weaviate.connect.flow import Flow
+    from weaviate.files.rows import Layout, RowShard
 
 
+@dataclass(eq=False)
 class JobContext:
-    """The state of a job that outlasts a rehearsal. `main` is set by `begin`, once the source is surveyed.
+    """The state of a job that outlasts a rehearsal. `begin` sets `main`, once the source is surveyed."""
 
-    `level` is the consistency level of the writes. `is_command` is True for `weaviate import`, where the rows of a
-    backup or a file of failed objects go to the class and the tenant that they name. A dry run creates nothing.
-    """
+    connection: BaseConnection
+    request: ImportRequest
+    report: Callable[[Note], None]
+    level: str | None
+    """The consistency level of the writes."""
+    rate: float | None
+    """The most texts that a model gets per minute."""
+    block: Any
+    """The engine of the caller's `with client.batch` block, if that has unsent items."""
+    _: KW_ONLY
+    is_dry: bool
+    is_command: bool = False
+    """True for `weaviate import`, where the rows of a backup go to the class and the tenant that they name."""
 
-    main: Destination
-
-    def __init__(
-        self,
-        connection: BaseConnection,
-        request: ImportRequest,
-        say: Callable[[Note], None],
-        *,
-        level: str | None,
-        path: str | None,
-        is_export: bool,
-        is_command: bool,
-        is_dry: bool,
-    ) -> None:
-        names = row_names(request.given_class, connection)
-        is_strict = connection.validation == "schema"
-        self.request = replace(request, row_names=names, is_strict=is_strict, is_local=connection.apis.is_local_mode)
-        self.connection = connection
-        self.path = path
-        self.is_command = is_command
-        self.is_dry = is_dry
-        self.other_destinations: dict[tuple[str, str | None], Destination] = {}
+    def __post_init__(self) -> None:
+        connection = self.connection
+        names = row_names(self.request.given_class, connection)
+        is_strict, is_local = connection.validation == "schema", connection.apis.is_local_mode
+        self.request = replace(self.request, row_names=names, is_strict=is_strict, is_local=is_local)
+        self.other_destinations: dict[RowShard, Destination] = {}
         """The destinations of rows from a backup or a file of failed objects, by class and tenant."""
-        self.look_up = UuidLookUp(connection, level)
-        self.origins = RowOrigins(self.request, is_command=is_command)
-        self._is_export = is_export
-        self._level = level
-        self._say = say
+        self.look_up = UuidLookUp(connection, self.level)
+        self.origins = RowOrigins(self.request, is_command=self.is_command)
         self._reported = set[str]()
         self._warned = set[str]()
 
-    def begin(self, main: Destination) -> None:
-        """Set the class and tenant that the call names."""
+    def begin(self, main: Destination, *, is_export: bool) -> None:
+        """Set the class and tenant that the call names. `is_export` is True if the rows come from an `Export`."""
         self.main = main
+        self.is_copy = is_export or (bool(self.layout.classes) and not self.request.options.get("schema"))
+        """True for an export. Its values were stored by a server, so no rule may refuse or change them."""
 
     @property
     def layout(self) -> Layout:
         """The layout of the source."""
         return self.main.plan.layout
-
-    @property
-    def is_copy(self) -> bool:
-        """True for an export. Its values were stored by a server, so no rule may refuse or change them."""
-        return self._is_export or (bool(self.layout.classes) and not self.request.options.get("schema"))
 
     @property
     def is_eager(self) -> bool:
@@ -106,7 +97,7 @@ class JobContext:
             destination.class_name,
             model,
             destination.tenant,
-            self._level,
+            self.level,
             found=found,
             gets_vectors_later=plan.request.chooses_vectors,
         )
@@ -115,7 +106,7 @@ class JobContext:
         """Report a note to the user, unless the same text was already reported."""
         if note.text not in self._reported:
             self._reported.add(note.text)
-            self._say(note)
+            self.report(note)
 
     def warn(self, message: str | Note) -> None:
         """Issue a warning once. It becomes a note on the command line, and in the tasks of Ray."""
@@ -126,13 +117,12 @@ class JobContext:
             warn_caller(str(note))
             self._warned.add(note.text)
 
-    def destination_of(self, part: Part) -> Destination:
+    def destination_of(self, shard: RowShard | None) -> Destination:
         """Return the destination of a chunk of rows. That is `main`, unless they name their class and tenant.
 
         Such rows come from a backup or a file of failed objects. They have the columns of an export, so the import's
         options for columns don't apply.
         """
-        shard = part.shard
         if shard is None:
             return self.main
         self.origins.check_file([shard])  # the survey of a pipe sees only the first rows
@@ -147,3 +137,22 @@ class JobContext:
             maker = PlanMaker(self.layout, own, ClassLookUp(None, may_exist=False))
             self.other_destinations[key] = Destination(maker, knows_class=False, may_have_objects=False)
         return self.other_destinations[key]
+
+
+class Step(ABC):
+    """A look-up or a check that may send requests, and so takes many chunks of rows at once."""
+
+    def __init__(self, job: JobContext) -> None:
+        self._job = job
+
+    @abstractmethod
+    def applies_to(self, destination: Destination) -> bool:
+        """Return True if the rows of this plan may need the step. Otherwise it never sees them."""
+
+    @abstractmethod
+    def wants(self, read: ReadPart) -> bool:
+        """Return True if a chunk must wait for `run`."""
+
+    @abstractmethod
+    def run(self, parts: list[ReadPart]) -> Flow[list[ReadPart]]:
+        """Correct the chunks that wait, and return those that go on."""

@@ -26,6 +26,7 @@ from weaviate._server.error_texts import is_tenant_missing
 from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateGraphQLError
 from weaviate.files.import_report import Note
+from weaviate.files.steps.job_context import Step
 from weaviate.files.steps.older_uuids import FormerRows, OlderUuids, may_have_former_rows, note_on_unread
 from weaviate.files.steps.uuid_look_up import is_unanswerable
 from weaviate.files.values.cell_formats import ShownCell
@@ -261,24 +262,26 @@ class KeySpellings:
         )
 
 
-class OtherUuids:
+class OtherUuids(Step):
     """Gives rows the uuids under which their objects are already stored, and reports those that it can't find."""
 
     def __init__(self, job: JobContext) -> None:
-        self._job = job
+        super().__init__(job)
         self._older = OlderUuids(job.look_up, job.say)
         self._former_rows = FormerRows(job.connection, self._older, job.say)
         self._unchecked: KeySpellings | None = None  # set as long as rows must pass `_check_keys`
 
-    def applies_to(self, read: ReadPart) -> bool:
-        """Return True if a chunk of rows must pass `resolve`."""
-        return bool(read.older or self._unchecked) or may_have_former_rows(read)
+    def applies_to(self, destination: Destination) -> bool:
+        return bool(destination.spellings or self._unchecked) or may_have_former_rows(destination)
 
-    def resolve(self, parts: list[ReadPart]) -> Flow[None]:
-        """Look up the other uuids of these rows."""
+    def wants(self, read: ReadPart) -> bool:
+        return bool(read.older or self._unchecked) or may_have_former_rows(read.destination)
+
+    def run(self, parts: list[ReadPart]) -> Flow[list[ReadPart]]:
         yield from self._check_keys(parts)
         yield from self._older.restore(parts)
         yield from self._former_rows.check(parts)
+        return parts
 
     def learn(self, destination: Destination) -> Flow[None]:
         """Find out under which other uuids the class may have the rows, and set `destination.spellings`."""

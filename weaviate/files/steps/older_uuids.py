@@ -130,9 +130,8 @@ def _differs(destination: Destination, stored: JsonObject, values: JsonObject, n
     return not differences(row, ObjectContent.of(stored), destination.plan.definition or {}).isdisjoint(names)
 
 
-def may_have_former_rows(read: ReadPart) -> bool:
+def may_have_former_rows(destination: Destination) -> bool:
     """Return True for rows of a sheet whose uuids come from a function or a plain `id`, if the class exists."""
-    destination = read.destination
     has_other_uuids = callable(destination.plan.request.uuid) or destination.renumbers
     return destination.plan.layout.is_sheet and has_other_uuids and destination.may_have_objects
 
@@ -157,7 +156,7 @@ class FormerRows:
 
     def check(self, parts: Sequence[ReadPart]) -> Flow[None]:
         """Raise `Refusal` if the uuid of a row is new, and another object has the values that the row had then."""
-        parts = list(filter(may_have_former_rows, parts))
+        parts = [read for read in parts if may_have_former_rows(read.destination)]
         for read in parts:
             self._owned.add([uuid for _, uuid, _ in read.entries if uuid])
         for read in parts:

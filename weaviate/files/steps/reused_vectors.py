@@ -6,8 +6,6 @@ import math
 import struct
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from functools import partial
-from itertools import compress
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import orjson
@@ -71,12 +69,12 @@ class VectorReuse:
         self._vectors = list(job.request.given_vectors.declared.values())
         self._can_check_index = True
 
-    def compare(self, parts: Sequence[ReadPart], *, may_leave_out: bool) -> Flow[list[ReadPart]]:
+    def compare(self, parts: Sequence[ReadPart]) -> Flow[list[ReadPart]]:
         """Return the rows of one lookup in their order. Those that equal their objects are in parts of their own."""
         rows = [row for read in parts for row in self._rows_of(read)]
         for vector in self._vectors:
             yield from _find_vectors(vector, rows)
-        unchanged = [row for row in rows if self._is_unchanged(row)] if may_leave_out and self._needs_no_write else []
+        unchanged = [row for row in rows if self._is_unchanged(row)] if self._needs_no_write else []
         if unchanged and not (yield from self._is_indexed(rows)):
             unchanged = []  # only the row's write closes a gap, and its neighbors may lack their links
         numbers = {row.read.numbers[row.position] for row in unchanged}
@@ -100,6 +98,8 @@ class VectorReuse:
     @property
     def _needs_no_write(self) -> bool:
         """False if an equal row must renew a time to live, reach a replica that was not read, or call an `Embed`."""
+        if self._job.block:  # its unsent items may change an object after the lookup
+            return False
         definition = self._job.main.plan.definition or {}
         given = self._job.request.given_vectors
         expires = section(definition, "objectTtlConfig").get("enabled")
@@ -174,17 +174,10 @@ def _are_identical(values: JsonObject, stored: JsonObject) -> bool:
 
 def _split(read: ReadPart, is_unchanged: Sequence[bool]) -> Iterator[ReadPart]:
     """Yield the unchanged rows of a chunk, and then the others."""
-    if all(is_unchanged):
-        yield replace(read, stored=None, is_unchanged=True)
-    elif any(is_unchanged):
-        yield replace(read.select(partial(_pick, is_unchanged)), stored=None, is_unchanged=True)
-        yield replace(read.select(partial(_pick, [not each for each in is_unchanged])), stored=None)
-    else:
-        yield replace(read, stored=None)
-
-
-def _pick(flags: Sequence[bool], column: Sequence[Any]) -> list[Any]:
-    return list(compress(column, flags))
+    if any(is_unchanged):
+        yield replace(read.where(is_unchanged), stored=None, is_unchanged=True)
+    if not all(is_unchanged):
+        yield replace(read.where([not each for each in is_unchanged]), stored=None)
 
 
 def drop_unnamed_columns(job: JobContext, read: ReadPart, declared: Iterable[DeclaredVector]) -> None:

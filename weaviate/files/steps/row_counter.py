@@ -12,15 +12,12 @@ from typing import TYPE_CHECKING, Literal
 
 from weaviate.batch.results import SkippedRow
 from weaviate.files.import_report import CompactCounter
-from weaviate.files.steps.destination import ReadPart
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Collection, Iterable, Sequence
 
     from weaviate.files.import_report import UuidCounter
-    from weaviate.files.plan.row_reader import Converted
-    from weaviate.files.rows import Part
-    from weaviate.files.steps.destination import Destination
+    from weaviate.files.steps.destination import ReadPart
     from weaviate.files.steps.job_context import JobContext
 
 _UUID_OF = itemgetter(1)
@@ -43,17 +40,17 @@ class RowCounter:
         self._replaced = ReplacedRows(shared)
         self.numbered = 0
 
-    def numbers_of(self, part: Part) -> range:
-        """Assign the import's next row indexes to a chunk of rows, and return the indexes."""
-        self.numbered += len(part.rows)
-        return range(self.numbered - len(part.rows), self.numbered)
+    def next_numbers(self, rows: int) -> range:
+        """Return the indexes of this many more rows."""
+        self.numbered += rows
+        return range(self.numbered - rows, self.numbered)
 
-    def count_read(self, part: Part) -> None:
-        """Count the rows of a chunk as read, and the lines that its source has skipped."""
-        self.tally.read += len(part.rows) + len(part.skipped)
-        if part.skipped:
-            self.tally.skipped += len(part.skipped)
-            self.tally.skipped_rows += part.skipped[: LISTED_SKIPS - len(self.tally.skipped_rows)]
+    def count_read(self, rows: int, skipped: Sequence[SkippedRow]) -> None:
+        """Count rows as read, and the lines that their source has `skipped`."""
+        self.tally.read += rows + len(skipped)
+        if skipped:
+            self.tally.skipped += len(skipped)
+            self.tally.skipped_rows += skipped[: LISTED_SKIPS - len(self.tally.skipped_rows)]
 
     def count_existing(self, rows: int) -> None:
         """Count rows as skipped because their objects exist."""
@@ -63,11 +60,9 @@ class RowCounter:
         """Count only the rows with a result as read, and not the one that has stopped the import."""
         self.tally.read = accepted + self.tally.failed + self.tally.skipped
 
-    def number(self, destination: Destination, part: Part, converted: Converted) -> ReadPart:
-        """Number a converted chunk, separate the rows that must not replace each other, and count blank keys."""
-        entries, older, keyless, unnumbered = converted
-        numbers = self.numbers_of(part)
-        read = ReadPart(destination, part, entries, numbers, older=older)
+    def separate(self, read: ReadPart, keyless: Sequence[int], unnumbered: Collection[int]) -> ReadPart:
+        """Separate the rows that must not replace each other, and count blank keys. See `RowUuids` for both kinds."""
+        entries, numbers = read.entries, read.numbers
         if keyless or unnumbered:
             empty = sorted(unnumbered)
             keys = self._keys_of(read)
@@ -76,7 +71,7 @@ class RowCounter:
             self.tally.without_key += len(blank)
             self.tally.rows_without_key += blank[: LISTED_SKIPS - len(self.tally.rows_without_key)]
             read = replace(read, empty_keys={numbers[it] for it in empty}, new_uuids={entries[it][1] for it in keyless})
-        if destination.renumbers:
+        if read.destination.renumbers:
             self.tally.renumbered += self._renumber(read, self._keys_of(read), range(len(entries)))
         return read
 

@@ -1,14 +1,12 @@
-"""The steps between the conversion of rows and a sink, in their order."""
+"""Leads converted rows through the steps that their job has listed, until they are ready for a sink."""
 
 from __future__ import annotations
 
 from collections import deque
 from contextlib import contextmanager
-from dataclasses import replace
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.terminal import progress_bar
-from weaviate._core.uuids import PackedUuids
 from weaviate._write import rules
 from weaviate._write.marks import READ
 from weaviate._write.write import Target, Write, model_of
@@ -16,118 +14,110 @@ from weaviate.data.queued_writes import uuid_in
 from weaviate.files.import_report import ROW_ERRORS
 from weaviate.files.rows import Part, detached
 from weaviate.files.steps.destination import Destination, ReadPart
-from weaviate.files.steps.earlier_rows import EarlierRows
 from weaviate.files.steps.embedding_queue import EmbeddingQueue
-from weaviate.files.steps.existing_rows import ExistingRows, SkippedReferences
-from weaviate.files.steps.stored_rows import StoredRows
-from weaviate.files.steps.twin_vectors import TwinVectors
+from weaviate.files.steps.job_context import Step
 from weaviate.types import TypedClass
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Generator, Iterable, Iterator
+    from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 
     from weaviate.connect.flow import Flow
-    from weaviate.files.plan.row_reader import Converted, Entry
+    from weaviate.files.plan.row_reader import Converted, Entry, RowReader
     from weaviate.files.steps.job_context import JobContext
-    from weaviate.files.steps.key_spellings import OtherUuids
     from weaviate.files.steps.row_counter import RowCounter
+    from weaviate.files.steps.stored_rows import StoredRows
 
 
 class RowSteps:
     """Takes converted chunks by `add`, and puts them into `ready`, in the same order. Three stages can hold them.
 
-    1. `settle` looks up other uuids, skips existing rows, runs the rules for writes, and drops outdated vectors.
-    2. `StoredRows` reads the objects that rows may harm.
-    3. `EmbeddingQueue` calls the models, at most `rate` texts per minute. So a refused row is never embedded.
-
-    `block` is the engine of the caller's `with client.batch` block, if that has unsent items.
+    1. `settle` runs those of the `steps` that the plan needs.
+    2. `stored` reads the objects that rows may harm.
+    3. `EmbeddingQueue` calls the models, if the job `embeds`. So a refused row is never embedded.
     """
 
     def __init__(
         self,
         job: JobContext,
-        other_uuids: OtherUuids,
         counter: RowCounter,
-        rate: float | None,
-        block: Any,
+        steps: Sequence[Step],
+        stored: StoredRows | None,
         *,
-        is_rehearsal: bool,
+        embeds: bool = True,
     ) -> None:
         self.counter = counter
+        self.waiting: deque[ReadPart] = deque()
         self.ready: deque[ReadPart] = deque()
-        self.has_embeds = bool(job.request.given_vectors.embeds) and not is_rehearsal
-        self.earlier = EarlierRows()
-        self.used_uuids = PackedUuids()
-        """With `delete_missing`, the uuids of all rows, including skipped ones."""
-        self.skipped_references = SkippedReferences(job)
-        self._embedding = EmbeddingQueue(job, self.ready, counter.tally, rate) if self.has_embeds else None
-        self.stored = StoredRows(
-            job, self._embedding.add if self._embedding else self.ready.append, is_rehearsal=is_rehearsal
-        )
-        self.unresolved: deque[ReadPart] = deque()
-        """The chunks that wait for `settle`."""
+        self.has_embeds = embeds and bool(job.request.given_vectors.embeds)
+        self._embedding = EmbeddingQueue(job, self.ready, counter.tally) if self.has_embeds else None
+        self._finish = self._embedding.add if self._embedding else self.ready.append
         self._job = job
-        self._other_uuids = other_uuids
-        self._existing = ExistingRows(job.look_up, self.earlier) if job.request.if_exists == "skip" else None
-        self._twins = TwinVectors(job)
-        self._block = block
+        self._offered = steps, stored
+        self._steps: list[Step] = []
+        self._stored: StoredRows | None = None
+        self._reader: RowReader | None = None  # that of the last plan for which steps were chosen
         self._overtakes_block = False
+
+    def _choose(self, destination: Destination) -> None:
+        """Add the steps that a new plan needs. The others stay, because rows of an earlier plan may wait."""
+        steps, stored = self._offered
+        self._steps = [step for step in steps if step in self._steps or step.applies_to(destination)]
+        if stored and stored.is_needed:
+            self._stored = stored
+        self._reader = destination.reader
 
     def add(self, destination: Destination, part: Part, converted: Converted) -> None:
         """Pass on a converted chunk, or hold it for `settle`."""
-        read = self.counter.number(destination, part, converted)
-        if self._block:
+        if destination.reader is not self._reader:
+            self._choose(destination)
+        entries, older, keyless, unnumbered = converted
+        read = ReadPart(destination, part, entries, self.counter.next_numbers(len(entries)), older=older)
+        if destination.reader.uuids.has_key:
+            read = self.counter.separate(read, keyless, unnumbered)
+        if block := self._job.block:
             uuids = [*(uuid for _, uuid, _ in read.entries), *filter(None, map(uuid_in, part.items))]
-            self._overtakes_block |= any(self._block.queue.has_object(uuid, destination.tenant) for uuid in uuids)
-        if self._must_wait(read):
+            self._overtakes_block |= any(block.queue.has_object(uuid, destination.tenant) for uuid in uuids)
+        if self.waiting or any(step.wants(read) for step in self._steps):
             if self._job.layout.is_stream or self._job.request.has_functions:
                 read.detach_last_row()
-            self.unresolved.append(read)
+            self.waiting.append(read)
         else:
-            self._pass_on(self.counter.with_repeats(read) if destination.reader.uuids.has_key else read)
+            self._pass_on(read)
 
-    def _must_wait(self, read: ReadPart) -> bool:
-        if self.unresolved or self._existing or self._other_uuids.applies_to(read) or self._twins.may_be_in(read):
-            return True
-        return not self._job.is_copy and any(_marked_rows(read))
+    @property
+    def is_due(self) -> bool:
+        """True if so many rows wait for their stored objects that `settle` must run now."""
+        return self._stored is not None and self._stored.is_due
 
-    def settle(self) -> Flow[None]:
-        """Run the first stage on the chunks that wait, and pass them on."""
-        yield from self._other_uuids.resolve(list(self.unresolved))
-        if self._existing:
-            yield from self._skip(self._existing)
-        for read in () if self._job.is_copy else self.unresolved:
-            yield from _apply_rules(self._job.target_of(read.destination), read)
-        while self._existing and callable(compute := self._job.request.vector) and self.unresolved:
-            _compute_vectors(self.unresolved[0], compute)
-            self._pass_on(self.counter.with_repeats(self.unresolved.popleft()))
-        yield from self._twins.drop_outdated(list(self.unresolved))
-        while self.unresolved:
-            self._pass_on(self.counter.with_repeats(self.unresolved.popleft()))
-
-    def _skip(self, existing: ExistingRows) -> Flow[None]:
-        """Drop the waiting rows that already exist."""
-        before = list(self.unresolved)
-        for read in before:
-            self._note_used(read)
-        after = yield from existing.without(before)
-        yield from self.skipped_references.check(before, after)
-        self.counter.count_existing(sum(len(it.entries) for it in before) - sum(len(it.entries) for it in after))
-        self.unresolved = deque(replace(read, older={}) for read in after if read.entries)
+    def settle(self, *, is_last: bool) -> Flow[None]:
+        """Run the steps on the chunks that wait, and pass them on. `is_last` says that no more rows will come."""
+        for step in self._steps:
+            self.waiting = deque((yield from step.run(list(self.waiting))))
+        request = self._job.request
+        while self.waiting:
+            if request.if_exists == "skip" and callable(request.vector):
+                _compute_vectors(self.waiting[0], request.vector)
+            self._pass_on(self.waiting.popleft())
+        if self._stored:
+            for read in (yield from self._stored.check(is_last=is_last)):
+                self._finish(read)
 
     def _pass_on(self, read: ReadPart) -> None:
-        self._note_used(read)
-        self.stored.add(read)
+        if read.destination.reader.uuids.has_key:
+            read = self.counter.with_repeats(read)
+        if not (self._stored and self._stored.holds(read)):
+            self._finish(read)
 
     def give_up(self, reason: str, unplanned: Iterable[Part]) -> None:
         """Move all waiting rows to `ready` as failures with this reason, and then the `unplanned` ones."""
         if self._embedding:
             self._embedding.give_up(reason)
-        self.ready.extend(self.stored.give_up(reason))
-        waiting = [(read.part, read.numbers) for read in self.unresolved]
-        for part, numbers in [*waiting, *((part, self.counter.numbers_of(part)) for part in unplanned)]:
+        if self._stored:
+            self.ready.extend(read.given_up(reason) for read in self._stored.take())
+        waiting = [(read.part, read.numbers) for read in self.waiting]
+        for part, numbers in [*waiting, *((part, self.counter.next_numbers(len(part.rows))) for part in unplanned)]:
             self.ready.append(ReadPart(self._job.main, part, [], numbers).given_up(reason))
-        self.unresolved.clear()
+        self.waiting.clear()
 
     @contextmanager
     def progress_bar(self, title: str, total: int | None, *, wanted: bool | None) -> Generator[Callable[[int], None]]:
@@ -144,32 +134,40 @@ class RowSteps:
 
     def model_calls(self, *, is_last: bool = False) -> Iterable[Flow[None]]:
         """Return a flow for each due call of `Embed`. Send the rows in `ready` after each: they are paid for."""
-        # The unsent items of a block may change an object after its lookup.
-        return self._embedding.calls(is_last=is_last, may_leave_out=not self._block) if self._embedding else ()
+        return self._embedding.calls(is_last=is_last) if self._embedding else ()
 
     def take_overtaken_block(self) -> Any:
-        """Return `block` if a new row has the uuid of one of its items. The caller must flush it before that row."""
+        """Return the job's `block` if a new row has the uuid of one of its items. Flush it before that row."""
         if not self._overtakes_block:
             return None
         self._overtakes_block = False
-        self._block.start()
-        return self._block
+        self._job.block.start()
+        return self._job.block
 
     def take_ready(self) -> Iterator[ReadPart]:
         """Remove and yield the chunks of converted rows that are ready to send."""
         while self.ready:
             yield self.ready.popleft()
 
-    def _note_used(self, read: ReadPart) -> None:
-        if self._job.request.delete_missing is not None:
-            self.used_uuids.extend([uuid for values, uuid, _ in read.entries if not isinstance(values, Exception)])
+
+class WriteRules(Step):
+    """The step that runs the rules of `_write` on whole objects. It fails each row that they refuse."""
+
+    def applies_to(self, destination: Destination) -> bool:
+        del destination
+        return not self._job.is_copy
+
+    def wants(self, read: ReadPart) -> bool:
+        return any(_marked_rows(read))
+
+    def run(self, parts: list[ReadPart]) -> Flow[list[ReadPart]]:
+        for read in parts:
+            yield from _apply_rules(self._job.target_of(read.destination), read)
+        return parts
 
 
 def _marked_rows(read: ReadPart) -> Iterator[tuple[int, Write]]:
-    """Yield the position and the write of each row to which a rule may apply. An update checks its patches later."""
-    request = read.destination.plan.request
-    if not request.policy.has_whole_rows:
-        return
+    """Yield the position and the write of each row to which a rule may apply."""
     items = read.part.items
     for position, (values, uuid, vector) in enumerate(read.entries):
         if values.__class__ is dict:

@@ -39,11 +39,10 @@ from weaviate.files.steps.uuid_look_up import is_unanswerable
 from weaviate.types import JsonObject, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator
+    from collections.abc import Collection, Iterable, Iterator
 
     from weaviate._write.write import Target
     from weaviate.connect.flow import Flow
-    from weaviate.files.plan.import_plan import ImportPlan
     from weaviate.files.steps.destination import Destination, ReadPart
     from weaviate.files.steps.job_context import JobContext
     from weaviate.files.steps.stored_values import Found
@@ -62,14 +61,12 @@ class StoredRows:
     In a rehearsal, the rows that pass are not written.
     """
 
-    def __init__(self, job: JobContext, pass_on: Callable[[ReadPart], None], *, is_rehearsal: bool) -> None:
-        request = job.request
+    def __init__(self, job: JobContext, *, is_rehearsal: bool = False) -> None:
         self.is_due = False
         """True if `check` should run now."""
-        self._is_on = request.if_exists != "skip" and request.policy.has_whole_rows
+        self._is_on = True
         self._is_rehearsal = is_rehearsal
         self._job = job
-        self._pass_on = pass_on
         self._finder: DoubtfulRows | None = None
         self._held: deque[ReadPart] = deque()
         self._doubtful: list[ImportedRow] = []
@@ -78,6 +75,13 @@ class StoredRows:
         self._deadline = 0.0
         self._is_empty: bool | None = None
         self._refusal: Refusal | None = None
+
+    @property
+    def is_needed(self) -> bool:
+        """True if the rows of the newest plan may stand for stored objects that must be read."""
+        main = self._job.main
+        may_find_objects = main.reader.uuids.has_key or has_dumped_uuids(main) or main.plan.layout.has_instances
+        return (self._applies and may_find_objects) or self._may_reuse(main)
 
     @property
     def _applies(self) -> bool:
@@ -92,7 +96,7 @@ class StoredRows:
         main = self._job.main
         return not (self._job.look_up.level_for(main) or has_several_shards(main.plan.definition or {}))
 
-    def leave_to_rehearsal(self) -> bool:
+    def leave_to_rehearsal(self, path: str | None) -> bool:
         """Return True if another run must check all rows before the first write. This stage then checks none.
 
         The ways out of some refusals give the rows other uuids, which would store the first rows twice.
@@ -101,31 +105,32 @@ class StoredRows:
         layout = job.layout
         if layout.is_cut or layout.is_stream or job.request.has_functions or not self._applies:
             return False
-        if not (has_implied_key(job.main.plan) or has_dumped_uuids(job.main)):
+        if not (job.main.renumbers or has_dumped_uuids(job.main)):
             return False
         is_short = layout.count is not None and layout.count <= SURVEYED_ROWS
-        if is_short and not (job.path and Path(job.path).stat().st_size > PART_BYTES):
+        if is_short and not (path and Path(path).stat().st_size > PART_BYTES):
             return False  # all its rows are held at once
         self._is_on = False
         return True
 
-    def add(self, read: ReadPart) -> None:
-        """Pass on a chunk of rows, or hold it back."""
+    def holds(self, read: ReadPart) -> bool:
+        """Hold back a chunk of rows until `check`, or return False if it can go on."""
         # The rows of a backup have other destinations. They are meant to replace what was stored since.
         if read.destination is self._job.main and self._applies:
             self._doubtful += self._doubts_about(read)
-        if self._doubtful or self._held or self._may_reuse(read):
+        if self._doubtful or self._held or self._may_reuse(read.destination):
             self._hold(read)
         else:
-            self._release(read)
+            self._released(read)
+        return bool(self._held)
 
-    def _may_reuse(self, read: ReadPart) -> bool:
+    def _may_reuse(self, destination: Destination) -> bool:
         """Return True if the objects of these rows may have vectors that the client's `embed` would compute again."""
         main, request = self._job.main, self._job.request
-        if not request.given_vectors.declared or request.if_exists == "skip" or self._is_rehearsal:
+        if not request.given_vectors.declared or self._is_rehearsal:
             return False
         has_objects = main.may_have_objects and not (self._is_empty or main.was_empty)
-        return read.destination is main and has_objects and main.reader.uuids.has_key and bool(main.plan.definition)
+        return destination is main and has_objects and main.reader.uuids.has_key and bool(main.plan.definition)
 
     def _doubts_about(self, read: ReadPart) -> Iterator[ImportedRow]:
         job = self._job
@@ -138,7 +143,9 @@ class StoredRows:
         if read.entries and (layout.is_stream or self._job.request.has_functions):
             self._detach_last_row(read)
         if not self._held:
-            self._deadline = time.monotonic() + (_REUSE_SECONDS if self._may_reuse(read) else _WAITING_SECONDS)
+            self._deadline = time.monotonic() + (
+                _REUSE_SECONDS if self._may_reuse(read.destination) else _WAITING_SECONDS
+            )
         self._held.append(read)
         self._rows += len(read.entries)
         if layout.is_file or layout.is_stream or layout.is_cut:  # other rows are in memory anyway
@@ -154,20 +161,20 @@ class StoredRows:
         if self._doubtful and self._doubtful[-1].values is values:
             self._doubtful[-1] = replace(self._doubtful[-1], values=read.entries[-1][0])
 
-    def _release(self, read: ReadPart) -> None:
+    def _released(self, read: ReadPart) -> ReadPart:
         if self._applies and read.destination is self._job.main and read.destination.reader.uuids.has_key:
             with suppress(TypeError, ValueError):  # a row with an invalid uuid fails
                 self._passed.extend([uuid for values, uuid, _ in read.entries if values.__class__ is dict])
-        self._pass_on(read)
+        return read
 
-    def check(self, *, is_last: bool) -> Flow[None]:
-        """Read the objects of the held rows. Raise `Refusal` if a row would harm one, or else pass the rows on."""
+    def check(self, *, is_last: bool) -> Flow[Iterable[ReadPart]]:
+        """Read the objects of the held rows. Raise `Refusal` if a row would harm one, or else release the rows."""
         if self._refusal:  # the import flushes its rows once more before it ends
             raise self._refusal
         if not (self._held and (is_last or self.is_due)):
-            return
+            return ()
         target = self._job.target_of(self._job.main)
-        reuses = self._may_reuse(self._held[0])
+        reuses = self._may_reuse(self._held[0].destination)
         try:
             found = yield from self._read(is_last=is_last, is_whole=reuses)
             for row in self._doubtful:
@@ -176,10 +183,9 @@ class StoredRows:
         except Refusal as refusal:
             self._refusal = refusal
             raise
-        for read in self._take():
-            self._release(
-                replace(read, stored=found.objects) if reuses and read.destination is self._job.main else read
-            )
+        stored = found.objects if reuses else None
+        main = self._job.main
+        return (self._released(replace(it, stored=stored) if it.destination is main else it) for it in self.take())
 
     def _check_alone(self, target: Target, row: ImportedRow) -> Flow[None]:
         """Ask the rules with the exact object, as the consistency level of the writes has it."""
@@ -203,11 +209,8 @@ class StoredRows:
                 "which this import has sent"
             ) from None
 
-    def give_up(self, reason: str) -> Iterator[ReadPart]:
-        """Yield the held rows as failures."""
-        return (read.given_up(reason) for read in self._take())
-
-    def _take(self) -> Iterator[ReadPart]:
+    def take(self) -> Iterator[ReadPart]:
+        """Remove and yield the held rows."""
         self._doubtful = []
         self._rows = self._bytes = 0
         self.is_due = False
@@ -282,11 +285,6 @@ _DUMPED_UUID = "uuid"
 """The column in which other clients dump the uuids of objects. It is a key only if the call names it."""
 
 
-def has_implied_key(plan: ImportPlan) -> bool:
-    """Return True if uuids are derived from a column `id` that the call has not named as the key."""
-    return plan.derives_uuids and plan.request.uuid is None
-
-
 def has_dumped_uuids(destination: Destination) -> bool:
     """Return True if rows get random uuids, although one of their columns may have those of stored objects."""
     plan = destination.plan
@@ -303,7 +301,7 @@ class DoubtfulRows:
         self._destination = destination
         self._plan = plan = destination.plan
         self._definition = definition = {} if may_erase else without_dropped_vectors(plan.definition or {})
-        self._common_marks = marks.IMPLIED_KEY if has_implied_key(plan) else 0
+        self._common_marks = marks.IMPLIED_KEY if destination.renumbers else 0
         if plan.definition is None and not may_erase:  # any row may lack something
             self._common_marks |= marks.PARTIAL
         dropped = {plan.names.property_of(column) for column in plan.request.roles.dropped}

@@ -15,11 +15,12 @@ from weaviate._write.exported_vectors import repeated_vectors
 from weaviate._write.write import PATCHES, Write
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.files.import_report import ROW_ERRORS, Note
+from weaviate.files.steps.job_context import Step
 from weaviate.files.values.column_names import UUID_COLUMN
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Iterator
 
     from weaviate._write.write import Target
     from weaviate.connect.flow import Flow
@@ -33,33 +34,33 @@ _MAX_MISMATCHES = 100
 """Comparing stops once this many rows differ from their stored vector and none matches: the rows are not an export."""
 
 
-class TwinVectors:
+class TwinVectors(Step):
     """Drops a row's `vector` if it equals the stored vector but the text changes, so that the server vectorizes."""
 
     def __init__(self, job: JobContext) -> None:
-        self._job = job
+        super().__init__(job)
         self._look_up = job.look_up
         self._is_export = False
         self._different = 0
         self._can_read = True
 
-    def may_be_in(self, read: ReadPart) -> bool:
-        """Return True if a chunk of rows may have an outdated `vector`, so that `drop_outdated` must check it."""
+    def applies_to(self, destination: Destination) -> bool:
+        """Return True if columns that the call has not named may replace the vectors of a vectorizer."""
+        plan, reader = destination.plan, destination.reader
+        is_implicit = plan.request.vector is None and reader.vector_columns and reader.uuids.has_key
+        # A backup is meant to bring back its vectors, whatever has happened to the texts since.
+        return bool(is_implicit and not self._job.layout.shards and vectorizers(plan.definition or {}))
+
+    def wants(self, read: ReadPart) -> bool:
         return any(True for _ in self._positions(read))
 
     def _positions(self, read: ReadPart) -> Iterator[int]:
-        """Yield the positions of the rows whose vectors would replace those of a vectorizer."""
-        plan = read.destination.plan
-        reader = read.destination.reader
-        is_implicit = plan.request.vector is None and reader.vector_columns and reader.uuids.has_key
+        """Yield the positions of the rows whose vectors may be outdated."""
         may_be_export = self._can_read and (self._is_export or self._different < _MAX_MISMATCHES)
-        # A backup is meant to bring back its vectors, whatever has happened to the texts since.
-        if not (is_implicit and may_be_export) or self._job.layout.shards:
-            return
-        if vectorizers(plan.definition or {}):
+        if may_be_export and self.applies_to(read.destination):
             yield from (place for place, entry in enumerate(read.entries) if entry[2] is not None)
 
-    def drop_outdated(self, parts: Sequence[ReadPart]) -> Flow[None]:
+    def run(self, parts: list[ReadPart]) -> Flow[list[ReadPart]]:
         """Read the rows' stored objects, and remove each row's vector if it is the old embedding of a changed text.
 
         If rows look like an export but can't be compared, the user gets a note.
@@ -79,6 +80,7 @@ class TwinVectors:
                     and is_uuid(key.first)
                 ):
                     self._say_unknown()
+        return parts
 
     def _read(self, destination: Destination, uuids: list[str]) -> Flow[dict[str, JsonObject]]:
         """Return the stored objects with their vectors, by uuid.
