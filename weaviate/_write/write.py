@@ -10,13 +10,14 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, cast
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import UNNAMED, properties_by_name, vectors_by_name
+from weaviate._core.objects import vectors_in
 from weaviate._server.catalog import Catalog, ClassLookUp, look_up_class
 from weaviate._server.error_texts import is_forbidden
 from weaviate._server.listed_vectors import ListedVectors
 from weaviate._server.objects import Pager, get_object
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.search.refused_reads import read_with_fallback
-from weaviate.types import TypedClass, is_mapping
+from weaviate.types import TypedClass
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Mapping
@@ -79,9 +80,7 @@ class Write:
     @property
     def vectors(self) -> JsonObject:
         """The given vectors by name, including empty ones."""
-        if self.vector is None:
-            return {}
-        return dict(self.vector) if is_mapping(self.vector) else {UNNAMED: self.vector}
+        return vectors_in(self.vector)
 
     def lacks(self, names: Collection[str], definition: JsonObject) -> list[str]:
         """Return those vectors that the write does not give. An unnamed one stands for the only one of a class."""

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate._core.arguments import DEFAULT_VECTOR, type_name
 from weaviate._core.definitions import UNNAMED, vectors_by_name
 from weaviate._core.hints import describe_vectors
+from weaviate._core.objects import vectors_in
 from weaviate._core.uuids import is_blank
 from weaviate._server.embed import Embed, text_name
 from weaviate.types import is_list_or_tuple, is_mapping
@@ -66,7 +67,7 @@ class GivenVectors:
         """
         vectors = {name: _vector_in(each[number]) for name, each in self.by_name.items()}
         if from_columns is not None:
-            vectors |= from_columns if is_mapping(from_columns) else {UNNAMED: from_columns}
+            vectors |= vectors_in(from_columns)
         if len(vectors) == 1 and UNNAMED in vectors:
             return vectors[UNNAMED]
         return {name: vector for name, vector in vectors.items() if vector is not None} or None

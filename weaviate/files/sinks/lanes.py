@@ -109,7 +109,7 @@ class Lanes:
         self.suspect_upsert: Change | None = None  # it has found its object, and has a warning for that case
         # With expiring objects, each turn costs a query. Short turns are worth that only for the vectors of `Embed`.
         self.needs_long_turns = False
-        self._connection = patches.connection
+        self._connection = patches.target.connection
         self._arguments = arguments
         self._patches = patches
         self._start = start

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import omit, section
 from weaviate._core.objects import vector_argument, vectors_of
-from weaviate._server.catalog import ClassLookUp, ClassNotLoadedError
+from weaviate._server.catalog import ClassNotLoadedError
 from weaviate._server.error_texts import EXISTS, is_target_missing, is_tenant_missing
 from weaviate._write.write import Kind, Target, model_of
 from weaviate.connect import operations
@@ -30,7 +30,6 @@ if TYPE_CHECKING:
 
     from weaviate.classes.record import Model
     from weaviate.classes.record_writes import Patch
-    from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.data.kept_vectors import KeptVectors
     from weaviate.files.options.import_request import ImportRequest
@@ -103,20 +102,17 @@ class Change(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Patches:
-    """Applies changes to the objects of one class. `definition` is None if the class is missing or hidden.
+    """Applies changes to the objects of one class. `target` has that class, unless it is missing or hidden.
 
     `creation` returns the body that creates the object of a change. `exists_after_all` checks a 404 again, by the
     class, tenant and uuid. It is None if the class has no objects.
     """
 
-    connection: BaseConnection
+    target: Target
     request: ImportRequest
-    level: str | None
-    definition: JsonObject | None
     vectors: KeptVectors
     creation: Callable[[Change], JsonObject]
     exists_after_all: Callable[[str, str | None, str], Flow[bool]] | None
-    is_dry: bool
 
     def find_living(self, changes: list[Change]) -> Flow[list[Change]]:
         """Return the changes, without `expiring` where one query for all of them shows that the object lives."""
@@ -126,13 +122,7 @@ class Patches:
             with suppress(WeaviateBaseError):  # each object is then read alone
                 shown = yield from expiring.shown(uuids)
                 living.update((expiring, uuid) for uuid in shown)
-        marked: list[Change] = []
-        for change in changes:
-            if (change.expiring, change.body["id"]) in living:
-                marked.append(change._replace(expiring=None))
-            else:
-                marked.append(change)
-        return marked
+        return [it._replace(expiring=None) if (it.expiring, it.body["id"]) in living else it for it in changes]
 
     def _make_room(self, change: Change, *, dry_run: bool = False) -> Flow[bool]:
         """Remove an expired object that is in the way of an upsert. Return True if the uuid is known to be free.
@@ -163,12 +153,13 @@ class Patches:
 
     def _head(self, body: JsonObject) -> Operation[Any]:
         return operations.objects_class_head.build(
-            body["class"], body["id"], consistency_level=self.level, tenant=body.get("tenant")
+            body["class"], body["id"], consistency_level=self.target.level, tenant=body.get("tenant")
         )
 
     def _is_missing(self, body: JsonObject, head: Response) -> bool:
         """Return True if the response to a HEAD shows no object, or no tenant where a write would create one."""
-        creates_tenants = section(self.definition or {}, "multiTenancyConfig").get("autoTenantCreation")
+        definition = self.target.found.definition if self.target.found else None
+        creates_tenants = section(definition or {}, "multiTenancyConfig").get("autoTenantCreation")
         return head.status_code == 404 or bool(head.status_code == 422 and creates_tenants and "tenant" in body)
 
     def apply(self, change: Change, stored_placeholders: JsonObject) -> Flow[bool]:
@@ -184,30 +175,20 @@ class Patches:
             return False
         creation = yield from self._checked("create", self.creation(change), change)
         try:
-            yield from objects.create_object(self.connection.apis, creation, self.level, change.sent)
+            yield from objects.create_object(self.target.connection.apis, creation, self.target.level, change.sent)
         except ObjectAlreadyExistsException:  # another client has created the object in the meantime
             yield from self._patch(change, stored_placeholders)
             return False
         return True
 
     def _checked(self, kind: Kind, body: JsonObject, change: Change) -> Flow[JsonObject]:
-        found = ClassLookUp(self.definition, may_exist=True) if self.definition else None
         given: object = change.typed
         if change.for_matches is not None:
             kind, given = "filter patch", change.for_matches
         model = model_of(given, self.request.given_class)
-        is_dry = self.is_dry or "id" not in body
-        target = Target(
-            self.connection,
-            kind,
-            body["class"],
-            model,
-            body.get("tenant"),
-            self.level,
-            found,
-            is_dry,
-            embedded=change.embedded,
-        )
+        is_dry = self.target.is_dry or "id" not in body
+        tenant = body.get("tenant")
+        target = replace(self.target, kind=kind, model=model, tenant=tenant, is_dry=is_dry, embedded=change.embedded)
         body, _ = yield from objects.checked_body(target, body, vector_argument(vectors_of(body)), given)
         return body
 
@@ -216,8 +197,8 @@ class Patches:
         yield from self._checked("filter patch", omit(change.body, "id"), change)
 
     def _patch(self, change: Change, stored_placeholders: JsonObject) -> Flow[None]:
-        apis = self.connection.apis
-        return self.vectors.patch(apis, change.body, change.references, self.level, change.sent, stored_placeholders)
+        apis, level = self.target.connection.apis, self.target.level
+        return self.vectors.patch(apis, change.body, change.references, level, change.sent, stored_placeholders)
 
     def _patch_if_found(self, change: Change, stored_placeholders: JsonObject) -> Flow[bool]:
         """Patch an object. Return False if it is missing, and an upsert should create it."""

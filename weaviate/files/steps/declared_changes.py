@@ -12,10 +12,8 @@ from weaviate._core.definitions import expiry_filter, properties_by_name, sectio
 from weaviate._core.objects import vectors_of
 from weaviate._server.declared_vectors import with_vector
 from weaviate._server.error_texts import is_tenant_missing
-from weaviate.connect.flow import concurrently
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import ROW_ERRORS
-from weaviate.files.steps.reused_vectors import drop_unnamed_columns
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -23,11 +21,8 @@ if TYPE_CHECKING:
     from weaviate._server.declared_vectors import DeclaredClass, DeclaredVector
     from weaviate.connect.flow import Flow
     from weaviate.files.sinks.patches import Change, Patches
-    from weaviate.files.steps.destination import ReadPart
     from weaviate.files.steps.job_context import JobContext
     from weaviate.types import JsonObject
-
-_READS_AT_ONCE = 4
 
 
 class _Outcome(NamedTuple):
@@ -47,13 +42,9 @@ class DeclaredChanges:
         self._patches = patches
         self._creates = job.request.creates
         own_embeds = job.request.given_vectors.embeds
-        self._vectors = [vector for vector in declared.vectors if vector.names.isdisjoint(own_embeds)]
-        self._size = min((vector.embed.batch_size for vector in self._vectors), default=1)
+        self.vectors = [vector for vector in declared.vectors if vector.names.isdisjoint(own_embeds)]
+        self._size = min((vector.embed.batch_size for vector in self.vectors), default=1)
         self._has_failed = False
-
-    def drop_columns(self, read: ReadPart) -> None:
-        """Remove the vectors that the model replaces from a chunk of rows."""
-        drop_unnamed_columns(self._job, read, self._vectors)
 
     def hold(self, change: Change) -> bool:
         """Keep a change for `embed`. Return False if it can be sent as it is. A dry run embeds nothing."""
@@ -74,7 +65,7 @@ class DeclaredChanges:
             self._declared.check_sources({*self._job.main.plan.properties, *change.body["properties"]})
             changes.append((yield from self._patches.locate(change))._replace(own_uuids=()))
         outcomes = yield from self._outcomes(changes, earlier)
-        for vector in self._vectors:
+        for vector in self.vectors:
             yield from self._embed_vector(vector, changes, outcomes)
         del self.held[: self._size]
         self._has_failed = False
@@ -83,7 +74,7 @@ class DeclaredChanges:
     def _open_vectors(self, change: Change) -> list[DeclaredVector]:
         """Return the vectors that a change does not give, although it writes a source or may create the object."""
         given = vectors_of(change.body)
-        lacking = [vector for vector in self._vectors if vector.found_in(given) is None]
+        lacking = [vector for vector in self.vectors if vector.found_in(given) is None]
         return [vector for vector in lacking if self._creates or _writes_source(change, vector)]
 
     def _outcomes(self, changes: Sequence[Change], earlier: Sequence[Change]) -> Flow[list[_Outcome]]:
@@ -116,17 +107,15 @@ class DeclaredChanges:
 
     def _read_sources(self, uuids: list[str]) -> Flow[dict[str, JsonObject]]:
         """Return by uuid the properties of the objects that exist. They include all sources."""
-        main, look_up = self._job.main, self._job.look_up
         if not uuids:
             return {}
         try:
             objects, unclear = yield from self._query_sources(uuids)
-            alone = yield from concurrently([look_up.read(main, uuid) for uuid in unclear], _READS_AT_ONCE)
+            objects |= yield from self._job.look_up.read_each(self._job.main, unclear)
         except WeaviateBaseError as error:
             if not is_tenant_missing(str(error)):  # an upsert may create the tenant
                 raise
             return {}
-        objects |= dict(zip(unclear, alone, strict=True))
         return {uuid: section(item, "properties") for uuid, item in objects.items() if item}
 
     def _query_sources(self, uuids: list[str]) -> Flow[tuple[dict[str, JsonObject | None], list[str]]]:
@@ -135,12 +124,12 @@ class DeclaredChanges:
 
         job = self._job
         definition = job.main.plan.definition or {}
-        sources = {source for vector in self._vectors for source in vector.sources}
+        sources = {source for vector in self.vectors for source in vector.sources}
         knows_sources = sources <= properties_by_name(definition).keys()  # auto-schema may have added one since
         # A query hides expired objects, and has the values of only one replica.
         if not knows_sources or expiry_filter(definition) or job.look_up.level_for(job.main):
             return {}, uuids
-        found = yield from StoredValues(job.connection, job.look_up, job.main, sources, ()).read(uuids)
+        found = yield from StoredValues(job, sources, ()).read(uuids)
         return dict(found.objects), sorted(found.unclear)
 
     def _embed_vector(self, vector: DeclaredVector, changes: list[Change], outcomes: Sequence[_Outcome]) -> Flow[None]:
@@ -155,7 +144,7 @@ class DeclaredChanges:
                 if text := vector.text(values):
                     texts[index] = text
                 elif not is_new:
-                    changes[index] = change._replace(body=(yield from vector.remove(change.body, self._patches.level)))
+                    changes[index] = change._replace(body=(yield from vector.remove(change.body, self._job.level)))
             except ROW_ERRORS as error:
                 changes[index] = change._replace(error=error)
         computed = yield from vector.compute(texts.values())

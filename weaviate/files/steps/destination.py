@@ -8,6 +8,7 @@ from itertools import compress
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import ABOUT
+from weaviate._core.objects import vector_argument, vectors_in
 from weaviate._core.uuids import derived_uuid
 from weaviate._server.catalog import look_up_class
 from weaviate.batch.results import FailedItem
@@ -109,9 +110,22 @@ class ReadPart:
     stored: Mapping[str, JsonObject] | None = None
     is_unchanged: bool = False
 
+    def uuids(self) -> list[str]:
+        """Return the uuids of the rows that have one."""
+        return [uuid for _, uuid, _ in self.entries if uuid]
+
+    def valid_uuids(self) -> list[str]:
+        """Return the uuids of the rows that have not failed."""
+        return [uuid for values, uuid, _ in self.entries if values.__class__ is dict]
+
     def change(self, position: int, values: Any, uuid: str, vector: Any) -> None:
         """Replace the entry of a row."""
         self.entries[position] = values, uuid, vector
+
+    def add_vectors(self, position: int, vectors: JsonObject) -> None:
+        """Give a row these vectors beside its own."""
+        values, uuid, own = self.entries[position]
+        self.change(position, values, uuid, vector_argument(vectors_in(own) | vectors))
 
     def fail(self, position: int, error: Exception) -> None:
         """Put an error in place of a row's properties."""
@@ -189,7 +203,7 @@ def refused_row(read: ReadPart, position: int, error: Exception, *, is_command: 
             assigned = {ASSIGNED_ID: uuid} if uuid and (destination.renumbers or index in read.empty_keys) else {}
             given = given | {ABOUT: about | assigned | {"error": reason}}
     name = destination.class_name
-    payload = {"class": destination.class_name, "properties": given}
+    payload = {"class": name, "properties": given}
     return FailedItem("object", name, uuid, destination.tenant, payload, reason, None, 0, False, index, line)
 
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import UNNAMED, multi_vector_names
-from weaviate._core.objects import vector_argument
+from weaviate._core.objects import vectors_in
 from weaviate._server.declared_vectors import NO_VECTOR
 from weaviate._server.embed import call_model, joined_text, single_embeds, text_name
 from weaviate.batch.sizing import Pacer
@@ -18,7 +18,7 @@ from weaviate.connect.flow import Pause
 from weaviate.data.objects import typed_object
 from weaviate.files.import_report import Note
 from weaviate.files.options.given_vectors import text_column
-from weaviate.files.steps.reused_vectors import VectorReuse, drop_unnamed_columns, row_vectors
+from weaviate.files.steps.reused_vectors import VectorReuse, drop_unnamed_columns
 from weaviate.types import is_list_or_tuple
 
 if TYPE_CHECKING:
@@ -128,7 +128,7 @@ class EmbeddingQueue:
         for name, embed in self._embeds.items():
             if name not in self._declared:
                 texts[name] = joined_text(_text_of(each, read, position) for each in single_embeds(embed))
-            elif self._declared[name].found_in(row_vectors(own)) is None:
+            elif self._declared[name].found_in(vectors_in(own)) is None:
                 texts[name] = self._declared[name].text(values)
             else:
                 self._blank_texts.pop(name, None)
@@ -200,10 +200,7 @@ class EmbeddingQueue:
             vectors = yield from call_model(embed, [row.text for row in rows if row.text])
         for (read, position, _), vector in zip(rows, vectors, strict=True):
             if vector:
-                values, uuid, own = read.entries[position]
-                read.change(
-                    position, values, uuid, vector_argument(row_vectors(own) | {name: _flattened(vector, name, read)})
-                )
+                read.add_vectors(position, {name: _flattened(vector, name, read)})
             else:
                 read.fail(position, ValueError(NO_VECTOR))
         for _ in batch:

@@ -14,7 +14,6 @@ from typing import TYPE_CHECKING, TypeAlias
 from weaviate._core.arguments import beacon_of
 from weaviate._core.definitions import section
 from weaviate._core.objects import links_of
-from weaviate.connect.flow import concurrently
 from weaviate.data.late_references import has_stand_ins
 from weaviate.data.objects import typed_object
 from weaviate.exceptions import WeaviateBaseError
@@ -52,7 +51,7 @@ class ExistingRows(Step):
         return True
 
     def run(self, parts: list[ReadPart]) -> Flow[list[ReadPart]]:
-        wanted = [(read.destination, _uuids(read)) for read in parts if read.destination.may_have_objects]
+        wanted = [(read.destination, read.uuids()) for read in parts if read.destination.may_have_objects]
         existing = yield from self._job.look_up.find(wanted, only_living=True)
         for destination, found in existing.items():
             uuids = list(found)
@@ -68,7 +67,7 @@ class ExistingRows(Step):
         if existing is not None:
             _mark_skipped(read, existing)
             read = read.where([uuid not in existing for _, uuid, _ in read.entries])
-            self._sent.add(_keys(read.destination, _uuids(read)))
+            self._sent.add(_keys(read.destination, read.uuids()))
         return read
 
 
@@ -83,10 +82,6 @@ def _mark_skipped(read: ReadPart, existing: set[str]) -> None:
 
 def _keys(destination: Destination, uuids: Sequence[str]) -> list[str]:
     return [f"{destination.class_name}/{destination.tenant}/{uuid}" for uuid in uuids]
-
-
-def _uuids(read: ReadPart) -> list[str]:
-    return [uuid for _, uuid, _ in read.entries if uuid]
 
 
 _Targets: TypeAlias = dict[str, list[str]]
@@ -150,9 +145,8 @@ class SkippedReferences:
         names = sorted({name for targets in rows.values() for name in targets})
         shown = yield from look_up.living_targets(destination, list(rows), names)
         doubtful = [uuid for uuid in rows if _looks_unfinished_in_query(uuid, shown.get(uuid, {}), rows[uuid])]
-        last = doubtful[-_MOST_READS:]
-        objects = yield from concurrently([look_up.read(destination, uuid) for uuid in last], _MOST_READS)
-        for uuid, stored in zip(last, objects, strict=True):
+        objects = yield from look_up.read_each(destination, doubtful[-_MOST_READS:], _MOST_READS)
+        for uuid, stored in objects.items():
             if stored is not None and _is_stored_unfinished(stored, rows[uuid]):
                 self._unfinished[destination, uuid] = None
 

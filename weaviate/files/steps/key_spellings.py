@@ -27,15 +27,13 @@ from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateGraphQLError
 from weaviate.files.import_report import Note
 from weaviate.files.steps.job_context import Step
-from weaviate.files.steps.older_uuids import FormerRows, OlderUuids, may_have_former_rows, note_on_unread
-from weaviate.files.steps.uuid_look_up import is_unanswerable
+from weaviate.files.steps.older_uuids import FormerRows, OlderUuids, may_have_former_rows, report_unread
 from weaviate.files.values.cell_formats import ShownCell
 from weaviate.files.values.conversions import NUMBER_TYPES, shortened
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
+    from collections.abc import Iterator, Sequence
 
-    from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.files.steps.destination import Destination, ReadPart
     from weaviate.files.steps.job_context import JobContext
@@ -52,10 +50,10 @@ class KeySpellings:
     the uuid and the key of a few stored objects. `strays` are those of them that their key does not lead to.
     """
 
-    def __init__(self, destination: Destination, say: Callable[[Note], None]) -> None:
+    def __init__(self, job: JobContext, destination: Destination) -> None:
         plan = destination.plan
         self._destination = destination
-        self._say = say
+        self._job = job
         self._column = plan.names.uuid or ""
         self._property = plan.names.property_of(self._column) if self._column else None
         known = plan.properties.get(self._property or "")
@@ -71,21 +69,19 @@ class KeySpellings:
         self.tries_unseen = True
         """False if only the spellings of the sampled objects are worth a look-up."""
 
-    def learn(self, connection: BaseConnection) -> Flow[None]:
+    def learn(self) -> Flow[None]:
         """Read a sample of the stored objects, and the aliases of the class.
 
         If the server does not allow these reads, report a note and continue, because the writes can still succeed.
         """
         try:
             if self._column or self._has_numbers_in_content():
-                self.saw_no_objects = not (yield from self._read_sample(connection))
+                self.saw_no_objects = not (yield from self._read_sample())
                 if self.saw_no_objects:
                     return
             yield from self._read_names()
         except WeaviateBaseError as error:
-            if not is_unanswerable(error):
-                raise
-            self._say(note_on_unread(error))
+            report_unread(self._job, error)
 
     def _has_numbers_in_content(self) -> bool:
         """Return True if uuids depend on how the source spells numbers. Cells have the spelling of their property."""
@@ -137,12 +133,11 @@ class KeySpellings:
         self.other_names = sorted({own, *(alias for alias, target in aliases.items() if target == own)} - {name})
         self._forms = [(each, as_float) for each in (name, *self.other_names) for as_float in (False, True)]
 
-    def _read_sample(self, connection: BaseConnection) -> Flow[bool]:
+    def _read_sample(self) -> Flow[bool]:
         """Read the uuids and keys of a few objects into `sample`. Return False if there are no stored objects."""
-        name = self._destination.class_name
-        tenant = self._destination.tenant
+        name, tenant = self._destination.class_name, self._destination.tenant
         properties = [self._property or ""] if self._column else None
-        pager = TenantPager(connection, name, tenant, _SAMPLED_OBJECTS, properties)
+        pager = TenantPager(self._job.connection, name, tenant, _SAMPLED_OBJECTS, properties)
         try:
             objects = yield from pager.page("")
         except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
@@ -195,7 +190,7 @@ class KeySpellings:
             if row and uuid not in {row[1], *self.uuids_of(row[0])}:
                 return self._warning(uuid, key, item)
         if 2 * len(self.strays) > len(self.sample):
-            self._say(Note(self._warning(*self.strays[0], item)))
+            self._job.say(Note(self._warning(*self.strays[0], item)))
         return None
 
     def _find_strays(self, rows: Sequence[tuple[Any, Any, str]], older: OlderUuids) -> Flow[list[tuple[str, Any]]]:
@@ -267,8 +262,8 @@ class OtherUuids(Step):
 
     def __init__(self, job: JobContext) -> None:
         super().__init__(job)
-        self._older = OlderUuids(job.look_up, job.say)
-        self._former_rows = FormerRows(job.connection, self._older, job.say)
+        self._older = OlderUuids(job)
+        self._former_rows = FormerRows(job, self._older)
         self._unchecked: KeySpellings | None = None  # set as long as rows must pass `_check_keys`
 
     def applies_to(self, destination: Destination) -> bool:
@@ -289,16 +284,12 @@ class OtherUuids(Step):
         is_derived = plan.derives_uuids or plan.request.uuid == CONTENT or plan.request.key_parts
         if not (is_derived and destination.may_have_objects) or destination.spellings:
             return
-        spellings = KeySpellings(destination, self._job.say)
-        yield from spellings.learn(self._job.connection)
+        spellings = KeySpellings(self._job, destination)
+        yield from spellings.learn()
         other = spellings.unseen_uuid()
         # Without bulk lookups, each additional spelling would cost a request for each row.
-        if self._job.is_eager:
+        if self._job.is_eager or (other and not (yield from self._job.look_up.finds_in_bulk(destination, other))):
             spellings.keep_seen()
-        elif other:
-            finds_in_bulk = yield from self._job.look_up.finds_in_bulk(destination, other)
-            if not finds_in_bulk:
-                spellings.keep_seen()
         destination.use_spellings(spellings, was_empty=spellings.saw_no_objects)
         if spellings.sample:
             self._unchecked = spellings

@@ -17,15 +17,15 @@ from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import ROW_ERRORS, CompactCounter, Note
 from weaviate.files.plan.content_uuids import FormerUuid
-from weaviate.files.steps.uuid_look_up import UuidLookUp, is_unanswerable
+from weaviate.files.steps.uuid_look_up import is_unanswerable
 from weaviate.files.values.cell_formats import ShownCell
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+    from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-    from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.files.steps.destination import Destination, ReadPart
+    from weaviate.files.steps.job_context import JobContext
     from weaviate.types import JsonObject
 
 _READS_AT_ONCE = 4
@@ -35,20 +35,22 @@ _MOST_PAGES = 10
 _Index: TypeAlias = "dict[tuple[object, ...], list[JsonObject]]"
 
 
-def note_on_unread(error: WeaviateBaseError) -> Note:
-    """Return the note for an import that continues after a lookup failed with `error`. It warns of duplicates."""
+def report_unread(job: JobContext, error: WeaviateBaseError) -> None:
+    """Warn of duplicates if an import can go on after a lookup has failed with `error`. Otherwise raise that."""
+    if not is_unanswerable(error):
+        raise error
     risk = "rows that the class has under other uuids may be stored again"
     if getattr(error, "status_code", None) == 403:
-        return Note(f"without the permission to read, {risk}")
-    return Note(f"{risk}, because a look-up failed: {error}")
+        job.say(Note(f"without the permission to read, {risk}"))
+    else:
+        job.say(Note(f"{risk}, because a look-up failed: {error}"))
 
 
 class OlderUuids:
     """Finds objects that are stored under another uuid than their row gets today."""
 
-    def __init__(self, look_up: UuidLookUp, say: Callable[[Note], None]) -> None:
-        self.look_up = look_up
-        self._say = say
+    def __init__(self, job: JobContext) -> None:
+        self._job = job
         self._claimed = CompactCounter()
         self._can_read = True
 
@@ -84,7 +86,7 @@ class OlderUuids:
             for uuid in uuids
             if isinstance(uuid, FormerUuid) and uuid.unhashed and uuid in existing
         }
-        flows = [self.look_up.read(destination, uuid) for uuid, destination in wanted.items()]
+        flows = [self._job.look_up.read(place.class_name, place.tenant, uuid) for uuid, place in wanted.items()]
         objects = (yield from concurrently(flows, _READS_AT_ONCE)) if flows else []
         return dict(zip(wanted, objects, strict=True))
 
@@ -94,12 +96,10 @@ class OlderUuids:
         If the server does not allow the lookup, report a note, and return an empty set from then on.
         """
         try:
-            found = yield from self.look_up.find(wanted if self._can_read else ())
+            found = yield from self._job.look_up.find(wanted if self._can_read else ())
         except WeaviateBaseError as error:
-            if not is_unanswerable(error):
-                raise
+            report_unread(self._job, error)
             self._can_read = False
-            self._say(note_on_unread(error))
             return set()
         return set[str]().union(*found.values())
 
@@ -146,10 +146,9 @@ class FormerRows:
     Limits: only the first 10,000 objects are compared, and earlier rows may have been sent before one of them is met.
     """
 
-    def __init__(self, connection: BaseConnection, older: OlderUuids, say: Callable[[Note], None]) -> None:
-        self._connection = connection
+    def __init__(self, job: JobContext, older: OlderUuids) -> None:
+        self._job = job
         self._older = older
-        self._say = say
         self._indexes: dict[Destination, _Index] = {}
         self._owned = CompactCounter()
         """The uuids of the rows so far. A row whose cell is really empty has the same values, and owns its object."""
@@ -158,7 +157,7 @@ class FormerRows:
         """Raise `Refusal` if the uuid of a row is new, and another object has the values that the row had then."""
         parts = [read for read in parts if may_have_former_rows(read.destination)]
         for read in parts:
-            self._owned.add([uuid for _, uuid, _ in read.entries if uuid])
+            self._owned.add(read.uuids())
         for read in parts:
             destination = read.destination
             if not (rows := list(_former_rows(read))):
@@ -175,7 +174,7 @@ class FormerRows:
                         raise Refusal(_message(read, position, stored["id"]))
 
     def _read_objects(self, destination: Destination) -> Flow[_Index]:
-        pager = TenantPager(self._connection, destination.class_name, destination.tenant, _PAGE_SIZE, None)
+        pager = TenantPager(self._job.connection, destination.class_name, destination.tenant, _PAGE_SIZE, None)
         index: _Index = defaultdict(list)
         after = ""
         try:
@@ -187,11 +186,8 @@ class FormerRows:
                     break
                 after = objects[-1]["id"]
         except WeaviateBaseError as error:
-            if is_tenant_missing(str(error)):
-                return index
-            if not is_unanswerable(error):
-                raise
-            self._say(note_on_unread(error))
+            if not is_tenant_missing(str(error)):
+                report_unread(self._job, error)
         return index
 
 

@@ -12,13 +12,20 @@ import orjson
 
 from weaviate._core.arguments import get_vector, has_rows
 from weaviate._core.definitions import ABOUT, UNNAMED, omit, replication_factor, section
-from weaviate._core.objects import ObjectContent, differences, vector_argument, vector_column, vector_fields, vectors_of
+from weaviate._core.objects import (
+    ObjectContent,
+    differences,
+    vector_argument,
+    vector_column,
+    vector_fields,
+    vectors_in,
+    vectors_of,
+)
 from weaviate._server.patience import may_pass
 from weaviate.connect.encoding import encode_json
 from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes
 from weaviate.data.objects import typed_object
 from weaviate.files.import_report import ROW_ERRORS, Note
-from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -28,13 +35,6 @@ if TYPE_CHECKING:
     from weaviate.files.steps.destination import ReadPart
     from weaviate.files.steps.job_context import JobContext
     from weaviate.types import JsonObject
-
-
-def row_vectors(own: Any) -> JsonObject:
-    """Return the vectors of an entry by name."""
-    if own is None:
-        return {}
-    return dict(own) if is_mapping(own) else {UNNAMED: own}
 
 
 @dataclass(slots=True)
@@ -52,13 +52,6 @@ class _Row:
     texts: dict[str, str]
     found: JsonObject = field(default_factory=dict[str, Any])
     kept: set[str] = field(default_factory=set[str])
-
-    def take_vectors(self) -> None:
-        """Add the found vectors to the row's entry."""
-        if self.found:
-            values, uuid, own = self.read.entries[self.position]
-            vectors = row_vectors(own) | {name: as_numbers(vector) for name, vector in self.found.items()}
-            self.read.change(self.position, values, uuid, vector_argument(vectors))
 
 
 class VectorReuse:
@@ -79,8 +72,8 @@ class VectorReuse:
             unchanged = []  # only the row's write closes a gap, and its neighbors may lack their links
         numbers = {row.read.numbers[row.position] for row in unchanged}
         for row in rows:
-            if row.read.numbers[row.position] not in numbers:
-                row.take_vectors()
+            if row.found and row.read.numbers[row.position] not in numbers:
+                row.read.add_vectors(row.position, {name: as_numbers(vector) for name, vector in row.found.items()})
         return [part for read in parts for part in _split(read, [number in numbers for number in read.numbers])]
 
     def _rows_of(self, read: ReadPart) -> Iterator[_Row]:
@@ -88,7 +81,7 @@ class VectorReuse:
             return
         for position, (values, uuid, own) in enumerate(read.entries):
             if not isinstance(values, Exception):
-                given = row_vectors(own)
+                given = vectors_in(own)
                 try:
                     texts = {each.name: each.text(values) for each in self._vectors if each.found_in(given) is None}
                 except TypeError:  # the queue for `Embed` fails this row
@@ -116,7 +109,7 @@ class VectorReuse:
         if own is None and not other_vectors and _are_identical(values, stored["properties"]):  # the usual case
             return True
         with suppress(*ROW_ERRORS):  # the row fails when it is sent
-            vectors = {name: get_vector(each) for name, each in row_vectors(own).items() if each is not None}
+            vectors = {name: get_vector(each) for name, each in vectors_in(own).items() if each is not None}
             wanted = {"properties": orjson.loads(encode_json(values, "properties")), **vector_fields(vectors)}
             old = ObjectContent(stored["properties"], {name: as_numbers(it) for name, it in other_vectors.items()})
             return not differences(ObjectContent.of(wanted), old, read.destination.plan.definition or {})
@@ -186,7 +179,7 @@ def drop_unnamed_columns(job: JobContext, read: ReadPart, declared: Iterable[Dec
         return
     names = [name for vector in declared for name in vector.names]
     for position, (values, uuid, own) in enumerate(read.entries):
-        vectors = {name: vector for name, vector in row_vectors(own).items() if vector is not None}
+        vectors = {name: vector for name, vector in vectors_in(own).items() if vector is not None}
         kept = omit(vectors, *names)
         if len(kept) < len(vectors):
             read.change(position, values, uuid, vector_argument(kept))
@@ -217,15 +210,8 @@ class StoredText(NamedTuple):
     update_time: int
 
 
-class Verdict(NamedTuple):
-    """The result of a check. `computed` has the vectors that it has paid for, by their texts."""
-
-    is_same_model: bool
-    computed: dict[str, list[Any]]
-
-
-def check_model(vector: DeclaredVector, stored: Sequence[StoredText]) -> Flow[Verdict]:
-    """Embed up to three of the stored texts again, and compare their vectors.
+def check_model(vector: DeclaredVector, stored: Sequence[StoredText]) -> Flow[tuple[bool, dict[str, list[Any]]]]:
+    """Embed up to three stored texts again. Return True if the model is the same, and the new vectors by their texts.
 
     People change their model and repeat the import, and nothing is stored about the model. The result is not
     remembered, because an interrupted change leaves a class with the vectors of both models.
@@ -238,14 +224,14 @@ def check_model(vector: DeclaredVector, stored: Sequence[StoredText]) -> Flow[Ve
     first = yield from vector.compute(each.text for each in sample)
     difference = max(_difference(as_numbers(each.vector), first[each.text]) for each in sample)
     if difference <= _ROUNDING:
-        return Verdict(is_same_model=True, computed=first)
+        return True, first
     # A quantized model differs from itself by up to 20% in another batch. So measure that noise, in a full batch.
     texts = list(dict.fromkeys(each.text for each in [*sample, *by_time]))[: vector.embed.batch_size]
     if len(texts) <= len(first) or math.isinf(difference):
-        return Verdict(is_same_model=False, computed=first)
+        return False, first
     second = yield from vector.compute(texts)
     noise = max(_difference(first[text], second[text]) for text in first)
-    return Verdict(is_same_model=difference <= 2 * noise < math.inf, computed=second)
+    return difference <= 2 * noise < math.inf, second
 
 
 def as_numbers(vector: Any) -> list[Any]:

@@ -24,7 +24,7 @@ from weaviate._core.definitions import (
     without_dropped_vectors,
 )
 from weaviate._core.error_causes import Cause, cause_of
-from weaviate._core.objects import vector_column, vectors_of
+from weaviate._core.objects import vector_column, vectors_in, vectors_of
 from weaviate._core.uuids import PackedUuids, is_uuid, read_uuid
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write import marks, rules
@@ -136,7 +136,7 @@ class StoredRows:
         job = self._job
         if self._finder is None or self._finder.reader is not job.main.reader:  # the plan has changed
             self._finder = DoubtfulRows(job.main, may_erase="erased-values" in job.connection.accepted)
-        return self._finder.among(read)
+        return self._finder.keyed(read) if job.main.reader.uuids.has_key else self._finder.copies(read)
 
     def _hold(self, read: ReadPart) -> None:
         layout = self._job.layout
@@ -164,7 +164,7 @@ class StoredRows:
     def _released(self, read: ReadPart) -> ReadPart:
         if self._applies and read.destination is self._job.main and read.destination.reader.uuids.has_key:
             with suppress(TypeError, ValueError):  # a row with an invalid uuid fails
-                self._passed.extend([uuid for values, uuid, _ in read.entries if values.__class__ is dict])
+                self._passed.extend(read.valid_uuids())
         return read
 
     def check(self, *, is_last: bool) -> Flow[Iterable[ReadPart]]:
@@ -219,21 +219,23 @@ class StoredRows:
 
     def _read(self, *, is_last: bool, is_whole: bool) -> Flow[Found]:
         """Return the objects of the doubtful rows, with the values that are in doubt, or those of all rows whole."""
-        from weaviate.files.steps.stored_values import Found, StoredValues
+        from weaviate.files.steps.stored_values import Found, StoredValues, read_whole_objects
 
         job = self._job
         main = job.main
         if main.plan.definition is None:
             raise unreadable(main.class_name, "the key lacks the permission read_collections")
         rows = self._doubtful
+        doubtful = [row.uuid or "" for row in rows]
         vectors = set[str]().union(*(row.lacking_vectors for row in rows))
-        values = StoredValues(job.connection, job.look_up, main, self._properties_in_doubt(), vectors)
+        values = StoredValues(job, self._properties_in_doubt(), vectors)
         try:
             if not is_last and (yield from self._finds_no_objects()):
                 return Found({}, set())
             if is_whole:
-                return (yield from self._read_whole())
-            return (yield from values.read([row.uuid or "" for row in rows]))
+                uuids = {uuid for read in self._held for uuid in read.valid_uuids()}
+                return (yield from read_whole_objects(job, uuids, set(doubtful)))
+            return (yield from values.read(doubtful))
         except WeaviateBaseError as error:
             # The first objects may create the tenant. Otherwise they fail, with the right cause.
             if is_tenant_missing(str(error)) or cause_of(str(error)) is Cause.TENANT_NOT_ACTIVE:
@@ -243,12 +245,6 @@ class StoredRows:
             if job.request.if_exists == "replace" or not rows:
                 return Found({}, set())
             raise unreadable(main.class_name, str(error)) from error
-
-    def _read_whole(self) -> Flow[Found]:
-        from weaviate.files.steps.stored_values import read_whole_objects
-
-        uuids = {uuid for read in self._held for values, uuid, _ in read.entries if values.__class__ is dict}
-        return read_whole_objects(self._job, uuids, {row.uuid or "" for row in self._doubtful})
 
     def _properties_in_doubt(self) -> set[str]:
         names = set[str]().union(*(row.lacking_properties for row in self._doubtful))
@@ -311,11 +307,7 @@ class DoubtfulRows:
         self._own_vectors = own_vector_names(definition) if definition else []
         self._lacking: dict[tuple[str, ...], set[str]] = {}
 
-    def among(self, read: ReadPart) -> Iterator[ImportedRow]:
-        """Yield the rows of a chunk whose stored objects must be read."""
-        return self._keyed(read) if self.reader.uuids.has_key else self._copies(read)
-
-    def _copies(self, read: ReadPart) -> Iterator[ImportedRow]:
+    def copies(self, read: ReadPart) -> Iterator[ImportedRow]:
         """Yield the rows without a key that come from a dump, or are typed objects that were read."""
         if self._plan.definition is None:
             return
@@ -327,7 +319,8 @@ class DoubtfulRows:
             if item.__class__ is not dict and (uuid := read_uuid_of(item, self._destination.tenant)):
                 yield ImportedRow(uuid, {}, None, None, marks.COPY)
 
-    def _keyed(self, read: ReadPart) -> Iterator[ImportedRow]:
+    def keyed(self, read: ReadPart) -> Iterator[ImportedRow]:
+        """Yield the rows with a key whose stored objects must be read."""
         key_column = self._plan.names.uuid or ""
         for row, (values, uuid, vector) in zip(read.part.rows, read.entries, strict=True):
             if values.__class__ is not dict or uuid in read.new_uuids:
@@ -363,9 +356,7 @@ class DoubtfulRows:
         if vector is not None and own == [UNNAMED] and not is_mapping(vector):  # the usual case
             return ()
         given = self._plan.request.given_vectors
-        covered = {*given.embeds, *given.by_name}
-        if vector is not None:
-            covered.update(vector if is_mapping(vector) else [UNNAMED])
+        covered = {*given.embeds, *given.by_name, *vectors_in(vector)}
         covered.update(name for name, column in self.reader.vector_columns.items() if column in row)
         covered.update(name for name in (UNNAMED, *own) if self._plan.names.is_dropped(vector_column(name)))
         if not covered:

@@ -20,7 +20,6 @@ from weaviate._core.definitions import (
 from weaviate._core.objects import without_nulls
 from weaviate._query.all_properties import SUBFIELDS
 from weaviate._query.stages import QueryApi
-from weaviate._server.objects import Pager
 from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns
 from weaviate.data.object_messages import search_objects
@@ -32,15 +31,10 @@ from weaviate.search.filters import uuid_filter
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
 
-    from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
-    from weaviate.files.steps.destination import Destination
     from weaviate.files.steps.job_context import JobContext
-    from weaviate.files.steps.uuid_look_up import UuidLookUp
     from weaviate.types import JsonObject
-
-_PAGE_SIZE = 500
 
 
 class Found(NamedTuple):
@@ -57,19 +51,13 @@ class StoredValues:
     """
 
     def __init__(
-        self,
-        connection: BaseConnection,
-        look_up: UuidLookUp,
-        destination: Destination,
-        properties: Collection[str],
-        vectors: Collection[str],
-        *,
-        with_times: bool = False,
+        self, job: JobContext, properties: Collection[str], vectors: Collection[str], *, with_times: bool = False
     ) -> None:
-        self._connection = connection
-        self._look_up = look_up
-        self._destination = destination
-        self._definition = destination.plan.definition or {}
+        self._connection = job.connection
+        self._look_up = job.look_up
+        self._destination = job.main
+        self._level = job.look_up.level_for(job.main)
+        self._definition = job.main.plan.definition or {}
         known = properties_by_name(self._definition)
         self._properties = {name: known[name] for name in sorted(properties)}
         self._vectors = sorted(vectors)
@@ -78,7 +66,7 @@ class StoredValues:
     def read(self, uuids: Sequence[str]) -> Flow[Found]:
         """Return the objects with these uuids. What a stale replica or a lost shard may hide is unclear."""
         try:
-            found = yield from self._look_up.retry(partial(self._query, uuids), self._destination)
+            found = yield from self._look_up.retry(partial(self._query, uuids), self._destination.class_name)
         except WeaviateBaseError as error:
             if not is_unanswerable(error):
                 raise
@@ -98,20 +86,17 @@ class StoredValues:
             "valueTextArray": {"values": list(uuids)},
         }
         search = partial(self._search, uuids, filters)
-        has_replicas = self._look_up.level_for(self._destination)
-        listed = None if has_replicas else (yield from self._look_up.retry(search, self._destination))
-        if listed is None:
+        objects = None if self._level else (yield from self._look_up.retry(search, self._destination.class_name))
+        if objects is None:
             return (yield from self.read(uuids))
-        objects = {item["id"]: item for item in listed}
         rest = [uuid for uuid in doubtful if uuid not in objects]
         others = (yield from self.read(rest)) if rest else Found({}, set())
         return Found(objects | others.objects, others.unclear)
 
     def _query(self, uuids: Sequence[str]) -> Flow[Found]:
-        destination = self._destination
-        level = self._look_up.level_for(destination)
+        destination, level = self._destination, self._level
         if not level and (objects := (yield from self._search(uuids, uuid_filter(uuids)))) is not None:
-            return Found({item["id"]: item for item in objects}, set())
+            return Found(objects, set())
         has_references = any(map(is_reference, self._properties.values()))
         if has_references and destination.tenant is not None and self._connection.apis.is_local_mode:
             return (yield from self._list(uuids))  # it warns of the targets without tenants, at which a server fails
@@ -129,7 +114,7 @@ class StoredValues:
         }
         return Found(found, {uuid for uuid, item in found.items() if item.get("isConsistent") is False})
 
-    def _search(self, uuids: Sequence[str], filters: messages.Filters) -> Flow[list[JsonObject] | None]:
+    def _search(self, uuids: Sequence[str], filters: messages.Filters) -> Flow[dict[str, JsonObject] | None]:
         """Read by a message, which takes a fraction of the CPU of a query. Return None if a query must do it."""
         name = self._definition["class"]
         which: messages.SearchRequest = {
@@ -143,23 +128,21 @@ class StoredValues:
             _, objects = yield from search_objects(self._connection.apis, name, columns, which)
         except RefusedCall:  # the query reports the cause
             return None
-        return objects
+        return None if objects is None else {item["id"]: item for item in objects}
 
     def _list(self, uuids: Sequence[str]) -> Flow[Found]:
         """Read by the REST API, which needs fewer permissions than GraphQL. Its lists come from one replica."""
-        destination = self._destination
-        if self._look_up.level_for(destination):
+        if self._level:
             return Found({}, set(uuids))
-        pager = Pager(destination.class_name, destination.tenant, _PAGE_SIZE, vectors=self._look_up.listed_vectors)
-        listed = yield from pager.listed(sorted(set(uuids)), "vector" if self._vectors else None)
-        return Found({item["id"]: item for item in listed}, set())
+        listed = yield from self._look_up.listed(self._destination, uuids, "vector" if self._vectors else None)
+        return Found(listed, set())
 
 
 class _ExactQuery(GetQuery[Any]):
     """A query that declares its ints, as a typed one does. Otherwise GraphQL returns null for those beyond 32 bits."""
 
     def __init__(self, class_name: str, properties: dict[str, JsonObject]) -> None:
-        super().__init__(class_name, [_selection(item) for item in properties.values()] or None, None)
+        super().__init__(class_name, [selection_of(item) for item in properties.values()] or None, None)
         ints = {name: item | {"required": False} for name, item in properties.items() if data_type_of(item) == "int"}
         self._ints = {class_name: ints} if ints else {}
 
@@ -168,12 +151,12 @@ class _ExactQuery(GetQuery[Any]):
         return self._ints
 
 
-def _selection(definition: JsonObject) -> str:
+def selection_of(definition: JsonObject) -> str:
     """Return the GraphQL that selects the whole value of a property."""
     if is_reference(definition):
         fields = [f"... on {target} {{{ABOUT} {{id}}}}" for target in definition["dataType"]]
     else:
-        nested = map(_selection, properties_by_name(definition).values())
+        nested = map(selection_of, properties_by_name(definition).values())
         fields = [*SUBFIELDS.get(data_type_of(definition), ()), *nested]
     name: str = definition["name"]
     return f"{name} {{{' '.join(fields)}}}" if fields else name
@@ -188,7 +171,7 @@ def read_whole_objects(job: JobContext, uuids: Collection[str], doubtful: Collec
         return Found({}, set())
     definition = without_dropped_vectors(job.main.plan.definition or {})
     properties, vectors = properties_by_name(definition), vectors_by_name(definition)
-    values = StoredValues(job.connection, job.look_up, job.main, properties, vectors, with_times=True)
+    values = StoredValues(job, properties, vectors, with_times=True)
     found = yield from values.read_most(sorted(uuids), doubtful)
     references = reference_targets(definition).keys()
     for item in found.objects.values():

@@ -9,7 +9,6 @@ from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import has_only_default_vector, vectorizers
 from weaviate._core.objects import vectors_of
 from weaviate._core.uuids import is_uuid
-from weaviate._server.objects import Pager
 from weaviate._write import marks, rules
 from weaviate._write.exported_vectors import repeated_vectors
 from weaviate._write.write import PATCHES, Write
@@ -28,8 +27,6 @@ if TYPE_CHECKING:
     from weaviate.files.steps.job_context import JobContext
     from weaviate.types import JsonObject
 
-_PAGE_SIZE = 500
-
 _MAX_MISMATCHES = 100
 """Comparing stops once this many rows differ from their stored vector and none matches: the rows are not an export."""
 
@@ -39,7 +36,6 @@ class TwinVectors(Step):
 
     def __init__(self, job: JobContext) -> None:
         super().__init__(job)
-        self._look_up = job.look_up
         self._is_export = False
         self._different = 0
         self._can_read = True
@@ -91,10 +87,8 @@ class TwinVectors(Step):
         if not destination.may_have_objects or destination.plan.request.if_exists == "skip":
             return {}
         try:
-            found = yield from self._look_up.find([(destination, uuids)])
-            pager = Pager(destination.class_name, destination.tenant, _PAGE_SIZE, vectors=self._look_up.listed_vectors)
-            objects = yield from pager.listed(sorted(found[destination]), "vector")
-            return {item["id"]: item for item in objects}
+            found = yield from self._job.look_up.find([(destination, uuids)])
+            return (yield from self._job.look_up.listed(destination, found[destination], "vector"))
         except UnexpectedStatusCodeException as error:
             if error.status_code != 403:
                 raise

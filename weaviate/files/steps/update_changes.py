@@ -60,11 +60,11 @@ if TYPE_CHECKING:
 class Changes:
     """Builds a `Change` for each row of an update. `tenant` is the call's argument, not the client's default."""
 
-    def __init__(self, job: JobContext, tenant: str | None, level: str | None) -> None:
+    def __init__(self, job: JobContext, tenant: str | None) -> None:
         self._connection = connection = job.connection
         self._request = job.request
         self._tenant = tenant
-        self._level = level
+        self._level = job.level
         self._main = job.main
         self._say = job.say
         self._definition = definition = job.main.plan.definition

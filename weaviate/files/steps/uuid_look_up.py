@@ -17,13 +17,13 @@ import logging
 from contextlib import suppress
 from functools import cached_property, partial
 from itertools import compress
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._core.definitions import replication_factor
 from weaviate._server.catalog import check_loaded, is_loading, when_loaded
 from weaviate._server.error_texts import EXISTS, has_no_replicas, is_tenant_missing
 from weaviate._server.listed_vectors import ListedVectors
-from weaviate._server.objects import get_object, head_context
+from weaviate._server.objects import Pager, get_object, head_context
 from weaviate._server.patience import Patience, may_pass
 from weaviate._server.replicas import ComparisonRefusedError, ReplicasUnknownError, check_level, check_version
 from weaviate._server.shard_check import ShardCheck
@@ -39,7 +39,7 @@ from weaviate.exceptions import (
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Sequence
+    from collections.abc import Iterable, Sequence
 
     from weaviate._query.stages import QueryApi
     from weaviate.connect.connection import BaseConnection
@@ -48,11 +48,10 @@ if TYPE_CHECKING:
     from weaviate.files.steps.destination import Destination
     from weaviate.types import JsonObject
 
-T = TypeVar("T")
-
 _UUIDS_PER_DRY_RUN = 1000
 _UUIDS_PER_QUERY = 1000
 _REQUESTS_AT_ONCE = 4
+_PAGE_SIZE = 500
 
 _LOG = logging.getLogger("weaviate")
 
@@ -68,6 +67,15 @@ def is_unanswerable(error: WeaviateBaseError) -> bool:
     return isinstance(error, answered) and getattr(error, "status_code", None) != 401 and not may_pass(error)
 
 
+class _Place(NamedTuple):
+    """A class and a tenant. With `asks_replicas`, answers hold at the consistency level, and else for one replica."""
+
+    name: str
+    tenant: str | None
+    asks_replicas: bool = False
+    shards: ShardCheck | None = None
+
+
 class UuidLookUp:
     """Checks which uuids exist in a class, at the consistency level of the writes. Waits for a node that is starting.
 
@@ -75,10 +83,11 @@ class UuidLookUp:
     """
 
     def __init__(self, connection: BaseConnection, level: str | None, patience: Patience | None = None) -> None:
-        self.listed_vectors = ListedVectors.of(connection, raises=may_pass)
+        self._listed_vectors = ListedVectors.of(connection, raises=may_pass)
         self._connection = connection
         self._level = level
-        self._patience = patience or Patience(connection, "the import")
+        self.retry = (patience or Patience(connection, "the import")).retry_flow
+        """Runs a read of a class, and repeats it after transient errors."""
         self._may_read = self._may_query = self._may_compare = True
         self._shards: dict[str, ShardCheck] = {}
         self._hidden: set[str] = set()
@@ -97,61 +106,63 @@ class UuidLookUp:
         for destination, uuids in found.items():
             if uuids:
                 model = destination.plan.request.given_class if only_living else None
-                name, tenant = destination.class_name, destination.tenant
                 if destination.plan.is_hidden:
-                    self._hidden.add(name)
-                found[destination] = yield from self._existing(
-                    name,
-                    tenant,
-                    sorted(uuids),
-                    asks_replicas=self._has_replicas(destination),
-                    expiring=ExpiringClass.of(self._connection, destination.tenant, self._level, model),
-                    shards=self._shards_of(destination),
-                )
+                    self._hidden.add(destination.class_name)
+                expiring = ExpiringClass.of(self._connection, destination.tenant, self._level, model)
+                found[destination] = yield from self._existing(self._place_of(destination), sorted(uuids), expiring)
         return found
 
     def overlooked(self, destination: Destination, uuids: list[str]) -> Flow[set[str]]:
         """Return the uuids that exist although a query has not found them, on another replica or in a lost shard."""
-        name, tenant = destination.class_name, destination.tenant
-        asks_replicas = self._has_replicas(destination)
-        return self._overlooked(name, tenant, uuids, asks_replicas=asks_replicas, shards=self._shards_of(destination))
+        return self._overlooked(self._place_of(destination), uuids)
 
     def level_for(self, destination: Destination) -> str | None:
         """Return the consistency level at which a query must compare replicas, or None if one replica is enough."""
-        return (self._level or "QUORUM") if self._has_replicas(destination) else None
+        definition = destination.plan.definition
+        has_replicas = definition is None or replication_factor(definition) > 1
+        return (self._level or "QUORUM") if has_replicas and self._level != "ONE" else None
 
-    def retry(self, read: Callable[[], Flow[T]], destination: Destination) -> Flow[T]:
-        """Run a read of the class, and repeat it after transient errors, as the lookups do."""
-        return self._patience.retry_flow(read, destination.class_name)
-
-    def _shards_of(self, destination: Destination) -> ShardCheck:
-        name = destination.class_name
-        shards = ShardCheck(self._connection, name, destination.tenant, destination.plan.definition or {})
-        return self._shards.setdefault(name, shards)
+    def _place_of(self, destination: Destination) -> _Place:
+        name, tenant = destination.class_name, destination.tenant
+        shards = ShardCheck(self._connection, name, tenant, destination.plan.definition or {})
+        return _Place(name, tenant, bool(self.level_for(destination)), self._shards.setdefault(name, shards))
 
     def finds_in_bulk(self, destination: Destination, uuid: str) -> Flow[bool]:
         """Return True if many uuids can be looked up in one request, and False if each needs its own request.
 
         This tries the bulk requests with `uuid`.
         """
-        name = destination.class_name
-        tenant = destination.tenant
-        apis = self._connection.apis
-        if not (apis.has_graphql or apis.allows_messages):
+        name, tenant = destination.class_name, destination.tenant
+        if not self._has_queries:
             return False
         try:
-            yield from self._patience.retry_flow(partial(self._queries.among, name, tenant, [uuid]), name)
-            if self._has_replicas(destination):
-                yield from self._patience.retry_flow(partial(self._dry_run, name, tenant, [uuid]), name)
+            yield from self.retry(partial(self._queries.among, name, tenant, [uuid]), name)
+            if self.level_for(destination):
+                yield from self.retry(partial(self._dry_run, name, tenant, [uuid]), name)
         except WeaviateBaseError as error:
             if may_pass(error):
                 raise
             return False
         return True
 
-    def read(self, destination: Destination, uuid: str) -> Flow[JsonObject | None]:
+    def read(self, name: str, tenant: str | None, uuid: str) -> Flow[JsonObject | None]:
         """Return an object, or None if it does not exist."""
-        return self._read(destination.class_name, destination.tenant, uuid)
+        get = partial(get_object, uuid, name, consistency_level=self._level, tenant=tenant)
+        return self.retry(lambda: when_loaded(name, get()), name)
+
+    def read_each(
+        self, destination: Destination, uuids: Sequence[str], at_once: int = _REQUESTS_AT_ONCE
+    ) -> Flow[dict[str, JsonObject | None]]:
+        """Do as `read` for several objects, and return them by uuid."""
+        flows = [self.read(destination.class_name, destination.tenant, uuid) for uuid in uuids]
+        return dict(zip(uuids, (yield from concurrently(flows, at_once)), strict=True))
+
+    def listed(
+        self, destination: Destination, uuids: Iterable[str], include: str | None
+    ) -> Flow[dict[str, JsonObject]]:
+        """Return the objects that the lists of the REST API show, by uuid. They come from one replica."""
+        pager = Pager(destination.class_name, destination.tenant, _PAGE_SIZE, vectors=self._listed_vectors)
+        return {item["id"]: item for item in (yield from pager.listed(sorted(set(uuids)), include))}
 
     def living_targets(
         self, destination: Destination, uuids: Sequence[str], names: Sequence[str]
@@ -161,11 +172,11 @@ class UuidLookUp:
         The answer comes from one replica. It lacks the objects for which the query failed.
         """
         from weaviate._query.conditions import by_uuids
+        from weaviate.files.steps.stored_values import selection_of
 
-        apis = self._connection.apis
-        if not (self._may_query and (apis.has_graphql or apis.allows_messages)):
+        if not (self._may_query and self._has_queries):
             return {}
-        selected = [_selection(name, destination.reader.references[name]) for name in names]
+        selected = [selection_of(destination.plan.properties[name]) for name in names]
         rows: dict[str, JsonObject] = {}
         with suppress(ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateGraphQLError):
             for start in range(0, len(uuids), _UUIDS_PER_QUERY):
@@ -175,10 +186,6 @@ class UuidLookUp:
                 )
         return {uuid: {name: _uuids_in(row, name) for name in names} for uuid, row in rows.items()}
 
-    def _read(self, name: str, tenant: str | None, uuid: str) -> Flow[JsonObject | None]:
-        get = partial(get_object, uuid, name, consistency_level=self._level, tenant=tenant)
-        return self._patience.retry_flow(lambda: when_loaded(name, get()), name)
-
     def exists_after_all(self, name: str, tenant: str | None, uuid: str) -> Flow[bool]:
         """Double-check an object that an earlier request reported as missing. Return True if it does exist.
 
@@ -187,11 +194,8 @@ class UuidLookUp:
         is False.
         """
         try:
-            if self._may_read:
-                found = yield from self._existing(name, tenant, [uuid], asks_replicas=False)
-                if found:
-                    # One replica may have missed a delete.
-                    return bool((yield from self._read(name, tenant, uuid)))
+            if self._may_read and (yield from self._existing(_Place(name, tenant), [uuid])):
+                return bool((yield from self.read(name, tenant, uuid)))  # one replica may have missed a delete
         except WeaviateBaseError as error:
             if getattr(error, "status_code", None) == 403:
                 self._may_read = False
@@ -199,33 +203,16 @@ class UuidLookUp:
                 raise
         return False
 
-    def _has_replicas(self, destination: Destination) -> bool:
-        """Return True if a write may need more than one replica. The server's default consistency level is QUORUM."""
-        definition = destination.plan.definition
-        return self._level != "ONE" and (definition is None or replication_factor(definition) > 1)
-
-    def _existing(
-        self,
-        name: str,
-        tenant: str | None,
-        uuids: list[str],
-        *,
-        asks_replicas: bool,
-        expiring: ExpiringClass | None = None,
-        shards: ShardCheck | None = None,
-    ) -> Flow[set[str]]:
-        """Return the uuids that exist. Uses a query, and falls back to HEAD requests.
-
-        With `asks_replicas`, the answer holds at the consistency level. Otherwise it may come from one replica.
-        """
-        apis = self._connection.apis
+    def _existing(self, place: _Place, uuids: list[str], expiring: ExpiringClass | None = None) -> Flow[set[str]]:
+        """Return the uuids that exist. Uses a query, and falls back to HEAD requests."""
+        name, tenant, asks_replicas, _ = place
         found = None
         try:
-            if self._may_query and (apis.has_graphql or apis.allows_messages):
+            if self._may_query and self._has_queries:
                 dates = (yield from expiring.dates()) if expiring else []
                 among = self._agreed if asks_replicas else self._queries.among
                 query = partial(among, name, tenant, uuids, selected=dates)
-                found = yield from self._patience.retry_flow(query, name)
+                found = yield from self.retry(query, name)
         except (ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
             if is_tenant_missing(str(error)):  # the first objects may create it
                 return set()
@@ -234,20 +221,18 @@ class UuidLookUp:
             found = set[str]()
             stored = yield from self._one_by_one(name, tenant, uuids)
         else:
-            rest = [uuid for uuid in uuids if uuid not in found]
-            stored = yield from self._overlooked(name, tenant, rest, asks_replicas=asks_replicas, shards=shards)
+            stored = yield from self._overlooked(place, [uuid for uuid in uuids if uuid not in found])
         if expiring and stored:
-            stored = yield from self._patience.retry_flow(partial(self._living, expiring, name, sorted(stored)), name)
+            stored = yield from self.retry(partial(self._living, expiring, name, sorted(stored)), name)
         return found | stored
 
-    def _overlooked(
-        self, name: str, tenant: str | None, uuids: list[str], *, asks_replicas: bool, shards: ShardCheck | None
-    ) -> Flow[set[str]]:
-        verdict = (yield from self._patience.retry_flow(shards.check, name)) if uuids and shards else "present"
+    def _overlooked(self, place: _Place, uuids: list[str]) -> Flow[set[str]]:
+        name, tenant, asks_replicas, shards = place
+        verdict = (yield from self.retry(shards.check, name)) if uuids and shards else "present"
         if verdict == "late":
-            return (yield from self._existing(name, tenant, uuids, asks_replicas=False, shards=shards))
+            return (yield from self._existing(place._replace(asks_replicas=False), uuids))
         if verdict == "away":
-            return (yield from self._patience.retry_flow(partial(self._decide, name, tenant, {*uuids}), name))
+            return (yield from self.retry(partial(self._decide, name, tenant, {*uuids}), name))
         return (yield from self._stored_on_replicas(name, tenant, uuids if asks_replicas else []))
 
     def _living(self, expiring: ExpiringClass, name: str, uuids: list[str]) -> Flow[set[str]]:
@@ -264,7 +249,7 @@ class UuidLookUp:
             if on_replicas is None:
                 found |= yield from self._one_by_one(name, tenant, some)
             elif on_replicas:
-                found |= yield from self._patience.retry_flow(partial(self._decide, name, tenant, on_replicas), name)
+                found |= yield from self.retry(partial(self._decide, name, tenant, on_replicas), name)
         return found
 
     def _decide(self, name: str, tenant: str | None, uuids: set[str]) -> Flow[set[str]]:
@@ -294,7 +279,7 @@ class UuidLookUp:
         try:
             with suppress(WeaviateGraphQLError, UnexpectedStatusCodeException):
                 if self._may_compare:
-                    return (yield from self._patience.retry_flow(partial(self._dry_run, name, tenant, uuids), name))
+                    return (yield from self.retry(partial(self._dry_run, name, tenant, uuids), name))
         except ComparisonRefusedError as refusal:
             self._may_compare = False
             _LOG.warning(
@@ -322,7 +307,7 @@ class UuidLookUp:
 
     def _one_by_one(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
         """Return the uuids that exist, using one HEAD request for each. Retries transient errors."""
-        return self._patience.retry_flow(partial(self._by_heads, name, tenant, uuids), name)
+        return self.retry(partial(self._by_heads, name, tenant, uuids), name)
 
     def _by_heads(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
         """Return the uuids that HEAD requests find. Missing uuids are checked again if the class was still loading."""
@@ -347,17 +332,15 @@ class UuidLookUp:
         response = yield operations.objects_class_head.build(name, uuid, consistency_level=self._level, tenant=tenant)
         return expect(response, head_context(f"Look for object {uuid}", response), *EXISTS, 404, 422)
 
+    @property
+    def _has_queries(self) -> bool:
+        return self._connection.apis.has_graphql or self._connection.apis.allows_messages
+
     @cached_property
     def _queries(self) -> QueryApi:
         from weaviate._query.stages import QueryApi  # other imports need no graphql-core
 
         return QueryApi(self._connection)
-
-
-def _selection(name: str, classes: Iterable[str]) -> str:
-    """Return the GraphQL that selects the uuids of the targets of a reference property."""
-    fragments = " ".join(f"... on {each} {{ _additional {{ id }} }}" for each in classes)
-    return f"{name} {{ {fragments} }}"
 
 
 def _uuids_in(row: JsonObject, name: str) -> list[str]:
