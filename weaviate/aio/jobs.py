@@ -97,8 +97,10 @@ class AsyncImportRun(AsyncJobRun):
 
     async def run(self) -> ImportResult:
         """Send all rows, stop the engine, and return the result. An exception gets the attribute `result`."""
+        missing = self._bulk.missing
         try:
-            await self._connection.run(self._bulk.list_scope())
+            if missing:
+                await self._connection.run(missing.list_scope())
             await self.start()
             if rehearsal := self._bulk.rehearsal():
                 with rehearsal:
@@ -109,7 +111,8 @@ class AsyncImportRun(AsyncJobRun):
             if (earlier := self._bulk.earlier).is_due:
                 checking = checking_connection(self._connection)
                 await checking.run(earlier.finish(checking, self._engine.settings.consistency_level))
-            await self._connection.run(self._bulk.delete_missing())
+            if missing:
+                await self._connection.run(missing.delete(self._bulk.queue.failed, self._rows.counter.replaced))
         except BaseException as error:
             await self._end_early(error)
             raise

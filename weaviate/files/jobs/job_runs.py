@@ -93,8 +93,10 @@ class ImportRun(JobRun):
 
     def run(self) -> ImportResult:
         """Send all rows, stop the engine, and return the result. An exception gets the attribute `result`."""
+        missing = self._bulk.missing
         try:
-            self._connection.run(self._bulk.list_scope())
+            if missing:
+                self._connection.run(missing.list_scope())
             self.start()
             if rehearsal := self._bulk.rehearsal():
                 with rehearsal:
@@ -105,7 +107,8 @@ class ImportRun(JobRun):
             if (earlier := self._bulk.earlier).is_due:
                 checking = checking_connection(self._connection)
                 checking.run(earlier.finish(checking, self._engine.settings.consistency_level))
-            self._connection.run(self._bulk.delete_missing())
+            if missing:
+                self._connection.run(missing.delete(self._bulk.queue.failed, self._rows.counter.replaced))
         except BaseException as error:
             self._end_early(error)
             raise

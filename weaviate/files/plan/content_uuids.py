@@ -37,7 +37,10 @@ class ContentUuids:
         self._tenant = plan.request.tenant
         row_names = plan.request.row_names
         self._references = row_names.references if row_names else set[str]()
-        self.hashed_names = hashed_names(properties, is_file=self._is_file)
+        self.hashed_names = _hashed_names(properties, is_file=self._is_file)
+        self._is_sheet = plan.layout.is_sheet
+        self._keys = {name: self.hashed_names.get(place, place) for name, place in properties.items() if place}
+        self._left_out = [key for name, key in self._keys.items() if plan.names.is_property_listed(name)]
 
     def content(self, row: JsonObject, values: JsonObject, *, is_converted: bool) -> JsonObject:
         """Return the dict to hash for a row.
@@ -71,8 +74,37 @@ class ContentUuids:
             raise
         return derived_uuid(text, f"{class_name or self._class_name}/{self._tenant or ''}/")
 
+    def former(self, row: JsonObject, content: JsonObject) -> JsonObject | None:
+        """Return the content that 0.23.0 hashed for a row, or None if it equals `content`, which is today's.
 
-def hashed_names(properties: Mapping[str, str | None], *, is_file: bool) -> dict[str, str]:
+        * A merged cell of a sheet was empty, except in its first row.
+        * A number in a format such as 00000 had no leading zeros.
+        * A column was left out if `columns` listed only its property: `water_level` for `waterLevel`.
+        """
+        if not (self._is_sheet or self._left_out):
+            return None
+        former = omit(content, *self._left_out)
+        for name, key in self._keys.items():
+            cell = row.get(name)
+            if not isinstance(cell, ShownCell):
+                continue
+            if not cell.saved:
+                former.pop(key, None)
+            elif isinstance(former.get(key), str):
+                former[key] = cell.saved
+        return None if former == content else former
+
+    def marked(self, uuids: Iterable[str], former: JsonObject, content: JsonObject) -> list[FormerUuid]:
+        """Return the uuids of a former content, each with the properties that only today's `content` has."""
+        places = {key: place for place, key in self.hashed_names.items()}
+        unhashed = [places.get(key, key) for key in content.keys() - former.keys()]
+        marked = list(map(FormerUuid, uuids))
+        for uuid in marked:
+            uuid.unhashed = unhashed
+        return marked
+
+
+def _hashed_names(properties: Mapping[str, str | None], *, is_file: bool) -> dict[str, str]:
     """Map each property that is hashed under the name of its column, instead of its own name, to that column.
 
     For example, the column `Title` is stored as `title` but hashed as `Title`, as in all released versions.
@@ -94,46 +126,6 @@ class FormerUuid(str):  # noqa: SLOT000 - strings can't have slots
     """
 
     unhashed: Collection[str]
-
-
-class FormerContents:
-    """Knows the three kinds of values that 0.23.0 did not hash as they are read today.
-
-    * A merged cell of a sheet was empty, except in its first row.
-    * A number in a format such as 00000 had no leading zeros.
-    * A column was left out if `columns` listed only its property: `water_level` for `waterLevel`.
-
-    `properties`: the name of the property of each column.
-    """
-
-    def __init__(self, plan: ImportPlan, properties: Mapping[str, str | None], uuids: ContentUuids) -> None:
-        self._is_sheet = plan.layout.is_sheet
-        self._properties = {key: place for place, key in uuids.hashed_names.items()}
-        self._keys = {name: uuids.hashed_names.get(place, place) for name, place in properties.items() if place}
-        self._left_out = [key for name, key in self._keys.items() if plan.names.is_property_listed(name)]
-
-    def of(self, row: JsonObject, content: JsonObject) -> JsonObject | None:
-        """Return the former content of a row, or None if it equals `content`, which is today's."""
-        if not (self._is_sheet or self._left_out):
-            return None
-        former = omit(content, *self._left_out)
-        for name, key in self._keys.items():
-            cell = row.get(name)
-            if not isinstance(cell, ShownCell):
-                continue
-            if not cell.saved:
-                former.pop(key, None)
-            elif isinstance(former.get(key), str):
-                former[key] = cell.saved
-        return None if former == content else former
-
-    def marked(self, uuids: Iterable[str], former: JsonObject, content: JsonObject) -> list[FormerUuid]:
-        """Return the uuids of a former content, each with the properties that only today's `content` has."""
-        unhashed = [self._properties.get(key, key) for key in content.keys() - former.keys()]
-        marked = list(map(FormerUuid, uuids))
-        for uuid in marked:
-            uuid.unhashed = unhashed
-        return marked
 
 
 Spelling: TypeAlias = "Mapping[str, type[int | float]]"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from functools import partial
+from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import ABOUT, data_type_of, has_tenants, omit, properties_by_name
@@ -52,7 +53,7 @@ class PlanMaker:
             found=found,
             edits=edits,
             formats=ColumnFormats(layout, request),
-            classes=_adapted(layout.classes, request),
+            classes=tuple(_adapted(layout.classes, request)),
             names=ColumnNames((), {}, request.roles, is_file=False),
             is_hidden=is_hidden,
             is_closed=request.policy.doubts_new_properties and is_checked and found.definition is not None,
@@ -80,7 +81,7 @@ class PlanMaker:
         """Plan with this definition from the server, or without one. That of an export has further properties."""
         properties = properties_by_name(self.plan.classes[0] if self.plan.classes else {})
         properties |= properties_by_name(definition or {})
-        self.plan = replace(self.plan, definition=definition, properties=properties)
+        self.plan = replace(self.plan, definition=definition, properties=MappingProxyType(properties))
         self._name_columns()
 
     def use_late_class(self, definition: JsonObject | None) -> None:
@@ -114,11 +115,13 @@ class PlanMaker:
             given += [name for name in emptied if name not in given]
         is_file = plan.layout.is_file
         names = ColumnNames(given, plan.properties, roles, paths, is_file=is_file, sees_class=not plan.is_hidden)
-        self.plan = replace(plan, names=names, columns=dict(self._columns))
+        self.plan = replace(plan, names=names, columns=MappingProxyType(dict(self._columns)))
 
     def decide(self, layout: Layout | None = None) -> ImportPlan:
         """Choose the targets of all columns, for the source's newest `layout`. Raises `FileError` if one is unclear."""
-        plan = self.plan = replace(self.plan, layout=layout or self.plan.layout, columns=dict(self._columns))
+        plan = self.plan = replace(
+            self.plan, layout=layout or self.plan.layout, columns=MappingProxyType(dict(self._columns))
+        )
         self.refuse_index(name for name in plan.layout.index if not _index_fits(plan, name))
         self._name_columns()
         plan = self.plan
@@ -126,8 +129,8 @@ class PlanMaker:
         strings = {name: found for name in plan.columns if (found := _strings_of(plan, name))}
         plan.formats.decide(plan.layout, list(strings.values()))
         derives_uuids = key is not None and key.first is not None and not is_uuid(key.first)
-        plan = replace(plan, strings=strings, derives_uuids=derives_uuids)
-        targets = {name: find_targets(plan, name) for name in plan.columns}
+        plan = replace(plan, strings=MappingProxyType(strings), derives_uuids=derives_uuids)
+        targets = MappingProxyType({name: tuple(find_targets(plan, name)) for name in plan.columns})
         self.plan = replace(plan, targets=targets, drops_database_null=_has_database_nulls(plan, strings.values()))
         return self.plan
 

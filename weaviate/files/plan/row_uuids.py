@@ -11,7 +11,7 @@ from weaviate._core.arguments import get_valid_uuid
 from weaviate._core.definitions import data_type_of, omit
 from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
 from weaviate.files.import_report import FileError
-from weaviate.files.plan.content_uuids import ContentUuids, FormerContents, NumberSpellings
+from weaviate.files.plan.content_uuids import ContentUuids, NumberSpellings
 from weaviate.files.plan.import_plan import ASSIGNED
 from weaviate.files.values.cell_formats import ShownCell, check_key_digits
 from weaviate.files.values.conversions import DATABASE_NULL, NULLS, TEXT_TYPES
@@ -60,8 +60,7 @@ class RowUuids:
         request = plan.request
         self._plan = plan
         self._may_have_converted = may_have_converted
-        self._content = ContentUuids(plan, properties)
-        self._former = FormerContents(plan, properties, self._content)
+        self._properties = properties
         self._uses_content = request.uuid == CONTENT
         self.compound = CompoundKeyReader(plan, request.key_parts) if request.key_parts else None
         """Reads a key of several properties. None for other keys."""
@@ -169,9 +168,9 @@ class RowUuids:
         if self.spellings:
             names = self.spellings.other_names
             candidates = self._other_spellings(content, names)
-            if (former := self._former.of(row, content)) is not None:
+            if (former := self._content.former(row, content)) is not None:
                 uuids = self._other_spellings(former, [self._plan.request.class_name, *names])
-                candidates += self._former.marked(uuids, former, content)
+                candidates += self._content.marked(uuids, former, content)
             self._add_older(position, uuid, candidates)
         return uuid
 
@@ -179,6 +178,10 @@ class RowUuids:
         """Return the uuids of a content under these names of the class, and with other spellings of its numbers."""
         uuids = [self._content.uuid(content, name) for name in class_names]
         return uuids + self._numbers.uuids(content) if self._numbers else uuids
+
+    @cached_property
+    def _content(self) -> ContentUuids:
+        return ContentUuids(self._plan, self._properties)
 
     @cached_property
     def _numbers(self) -> NumberSpellings | None:

@@ -151,8 +151,6 @@ class RowQueue:
         name, tenant, given_class = writes.request.class_name, writes.request.tenant, writes.request.given_class
         items, later, repeats = writes.given, writes.deferrable, writes.repeats
         as_message = self._engine.as_message
-        # A stream can't add references at its end, so the engine must know each row's earlier targets.
-        queue = self._queue_after_targets if writes.is_stream and later == [] else self._queue
         may_be_typed = bool(items) or isinstance(given_class, type)
         encoded: list[tuple[str, bytes, Form]] = []
         for position, (values, uuid, vector) in enumerate(writes.entries):
@@ -165,7 +163,7 @@ class RowQueue:
                     check_vector_shapes(vector, items[position] if items else None, given_class)
                 payload, form = encode_object(values, name, uuid, vector, tenant, "properties", as_message=as_message)
             except (*ROW_ERRORS, InterruptedError) as error:
-                queue(name, tenant, encoded)
+                self._queue(writes, encoded)
                 self._fail(refuse(position, error))
                 continue
             if later and repeats and repeats[position]:
@@ -173,7 +171,7 @@ class RowQueue:
             if items and items[position].__class__ is not dict:
                 self._mark_taken(writes, position)
             encoded.append((uuid, payload, form))
-        queue(name, tenant, encoded)
+        self._queue(writes, encoded)
 
     def _fail(self, failed: FailedItem) -> None:
         self._engine.queue.add_failed(failed)
@@ -202,23 +200,20 @@ class RowQueue:
         else:
             self._numbers.append(numbers)
 
-    def _queue(self, name: str, tenant: str | None, encoded: list[tuple[str, bytes, Form]]) -> None:
+    def _queue(self, writes: Writes, encoded: list[tuple[str, bytes, Form]]) -> None:
         """Pass the encoded objects to the engine's queue, and empty the list `encoded`."""
-        self._size += len(encoded)
-        if len(encoded) == 1:
-            uuid, payload, form = encoded[0]
-            self._engine.queue.add("object", name, uuid, tenant, payload, form, sender=self._sender())
+        name, tenant = writes.request.class_name, writes.request.tenant
+        queue, sender = self._engine.queue, self._sender()
+        # A stream can't add references at its end, so the engine must know each row's earlier targets.
+        names_targets = writes.is_stream and writes.deferrable == []
+        if names_targets or len(encoded) == 1:
+            for uuid, payload, form in encoded:
+                targets = beacon_uuids(payload) if names_targets else ()
+                self._size += 1
+                queue.add("object", name, uuid, tenant, payload, form, refers_to=targets, sender=sender)
         else:
-            self._engine.queue.add_objects(name, tenant, encoded, self._sender())
-        encoded.clear()
-
-    def _queue_after_targets(self, name: str, tenant: str | None, encoded: list[tuple[str, bytes, Form]]) -> None:
-        """Do as `_queue`, but name each object's targets, so that the engine can store these first."""
-        sender = self._sender()
-        for uuid, payload, form in encoded:
-            targets = beacon_uuids(payload)
-            self._size += 1
-            self._engine.queue.add("object", name, uuid, tenant, payload, form, refers_to=targets, sender=sender)
+            self._size += len(encoded)
+            queue.add_objects(name, tenant, encoded, sender)
         encoded.clear()
 
     def _sender(self) -> Sender | None:
@@ -253,11 +248,8 @@ class RowQueue:
                 yield some
 
     def add_references(self, rows: list[LinkedRow]) -> Flow[None]:
-        """Store those cross-references of the rows that need requests of their own, and queue the others.
-
-        Skips a row if its references were already queued, or if a later row has the same uuid.
-        """
-        rows = [row for row in rows if row.number > self._linked_until and self._is_latest(row)]
+        """Store those cross-references of the rows that need requests of their own, and queue the others."""
+        rows = self._open_rows(rows)
         objects = [Unlinked(self._definitions[row.key[0]], row.key[1], row.key[2], row.beacons) for row in rows]
         results = yield from link_before_batch(objects, self._engine.settings.consistency_level)
         for row, result in zip(rows, results, strict=True):
@@ -265,12 +257,13 @@ class RowQueue:
 
     def add_batch_references(self, rows: list[LinkedRow]) -> None:
         """Do as `add_references` for an import that must end now. Rows that need requests of their own fail."""
-        for row in rows:
-            if row.number > self._linked_until and self._is_latest(row):
-                if is_batch_enough(self._definitions[row.key[0]]):
-                    self._queue_references(row, Linked(row.beacons))
-                else:
-                    self._queue_references(row, Linked({}, "the import ended"))
+        for row in self._open_rows(rows):
+            is_enough = is_batch_enough(self._definitions[row.key[0]])
+            self._queue_references(row, Linked(row.beacons) if is_enough else Linked({}, "the import ended"))
+
+    def _open_rows(self, rows: list[LinkedRow]) -> list[LinkedRow]:
+        """Return the rows whose references are not queued yet, unless a later row has the same uuid."""
+        return [row for row in rows if row.number > self._linked_until and self._is_latest(row)]
 
     def _queue_references(self, row: LinkedRow, result: Linked) -> None:
         name, tenant, uuid = row.key

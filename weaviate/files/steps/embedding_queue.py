@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from weaviate.files.plan.row_reader import RowReader
     from weaviate.files.steps.destination import ReadPart
     from weaviate.files.steps.job_context import JobContext
-    from weaviate.files.steps.row_counter import ImportCounts
+    from weaviate.files.steps.row_counter import RowCounter
 
 _DRY_RUN_VECTOR = [0.0]
 """Stands for each vector in a dry run, so that its row counts as a change."""
@@ -58,10 +58,10 @@ class _Row(NamedTuple):
 class EmbeddingQueue:
     """The last stage before `ready`. Rows leave it in their order, as soon as they have their vectors.
 
-    The progress bar also gets the rows that `tally` counts as skipped, which never come here.
+    The progress bar also gets the rows that `counter` counts as skipped, which never come here.
     """
 
-    def __init__(self, job: JobContext, ready: deque[ReadPart], tally: ImportCounts) -> None:
+    def __init__(self, job: JobContext, ready: deque[ReadPart], counter: RowCounter) -> None:
         self._advance: Callable[[int], None] | None = None
         self._job = job
         self._embeds = job.request.given_vectors.embeds
@@ -76,7 +76,7 @@ class EmbeddingQueue:
         self._holds_target = False  # the next typed object may refer to a held one, which has no uuid yet
         self._pacers = {name: Pacer() for name in self._embeds}
         self._blank_texts = dict.fromkeys(self._embeds, 0)  # only for the vectors that have had no text so far
-        self._tally = tally
+        self._counter = counter
         self._added = 0  # without the rows that were given up, so that the bar of a stopped job stays where it is
         self._passed = 0  # the rows of the chunks that have left
         self._shown = 0
@@ -223,7 +223,7 @@ class EmbeddingQueue:
 
     def _show_progress(self) -> None:
         """Advance the progress bar to the number of rows that are embedded, skipped or invalid."""
-        finished = self._tally.skipped + self._added - self._count_waiting()
+        finished = self._counter.skipped + self._added - self._count_waiting()
         if self._advance:
             self._advance(finished - self._shown)
         self._shown = finished

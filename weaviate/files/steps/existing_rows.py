@@ -42,14 +42,6 @@ class ExistingRows(Step):
         self._on_skip = on_skip
         self._sent = CompactCounter()
 
-    def applies_to(self, destination: Destination) -> bool:
-        del destination
-        return self._job.request.if_exists == "skip"
-
-    def wants(self, read: ReadPart) -> bool:
-        del read
-        return True
-
     def run(self, parts: list[ReadPart]) -> Flow[list[ReadPart]]:
         wanted = [(read.destination, read.uuids()) for read in parts if read.destination.may_have_objects]
         existing = yield from self._job.look_up.find(wanted, only_living=True)

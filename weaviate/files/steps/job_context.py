@@ -145,13 +145,13 @@ class Step(ABC):
     def __init__(self, job: JobContext) -> None:
         self._job = job
 
-    @abstractmethod
-    def applies_to(self, destination: Destination) -> bool:
+    def applies_to(self, destination: Destination, /) -> bool:  # noqa: ARG002
         """Return True if the rows of this plan may need the step. Otherwise it never sees them."""
+        return True
 
-    @abstractmethod
-    def wants(self, read: ReadPart) -> bool:
+    def wants(self, read: ReadPart, /) -> bool:  # noqa: ARG002
         """Return True if a chunk must wait for `run`."""
+        return True
 
     @abstractmethod
     def run(self, parts: list[ReadPart]) -> Flow[list[ReadPart]]:

@@ -5,17 +5,18 @@ from __future__ import annotations
 import sys
 from array import array
 from collections import Counter, defaultdict
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
+from functools import cached_property
 from itertools import compress
 from operator import itemgetter
 from typing import TYPE_CHECKING, Literal
 
-from weaviate.batch.results import SkippedRow
 from weaviate.files.import_report import CompactCounter
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Sequence
+    from collections.abc import Iterable, Sequence
 
+    from weaviate.batch.results import SkippedRow
     from weaviate.files.import_report import UuidCounter
     from weaviate.files.steps.destination import ReadPart
     from weaviate.files.steps.job_context import JobContext
@@ -27,18 +28,20 @@ LISTED_SKIPS = 1000
 
 
 class RowCounter:
-    """Keeps the row counts of an import in `tally`.
+    """Keeps the row counts of an import.
 
-    `shared` counts uuids across parallel imports of the same data, such as Ray tasks.
+    `renumbered` counts the rows that got a separate uuid because an earlier row has the same `id`. `without_key` counts
+    the rows whose key is blank. `shared` counts uuids across parallel imports of the same data, such as Ray tasks.
     """
 
     def __init__(self, job: JobContext, shared: UuidCounter | None) -> None:
-        self.tally = ImportCounts()
+        self.read = self.numbered = self.failed = self.skipped = self.renumbered = self.without_key = 0
+        self.skipped_rows: list[SkippedRow] = []
+        self.rows_without_key: list[int] = []
         self._job = job
         self._shared = shared
         self._counter = CompactCounter()
         self._replaced = ReplacedRows(shared)
-        self.numbered = 0
 
     def next_numbers(self, rows: int) -> range:
         """Return the indexes of this many more rows."""
@@ -47,32 +50,35 @@ class RowCounter:
 
     def count_read(self, rows: int, skipped: Sequence[SkippedRow]) -> None:
         """Count rows as read, and the lines that their source has `skipped`."""
-        self.tally.read += rows + len(skipped)
+        self.read += rows + len(skipped)
         if skipped:
-            self.tally.skipped += len(skipped)
-            self.tally.skipped_rows += skipped[: LISTED_SKIPS - len(self.tally.skipped_rows)]
+            self.skipped += len(skipped)
+            self.skipped_rows += skipped[: LISTED_SKIPS - len(self.skipped_rows)]
 
     def count_existing(self, rows: int) -> None:
         """Count rows as skipped because their objects exist."""
-        self.tally.skipped += rows
+        self.skipped += rows
 
     def end_early(self, accepted: int) -> None:
         """Count only the rows with a result as read, and not the one that has stopped the import."""
-        self.tally.read = accepted + self.tally.failed + self.tally.skipped
+        self.read = accepted + self.failed + self.skipped
 
-    def separate(self, read: ReadPart, keyless: Sequence[int], unnumbered: Collection[int]) -> ReadPart:
-        """Separate the rows that must not replace each other, and count blank keys. See `RowUuids` for both kinds."""
+    def separate(self, read: ReadPart) -> ReadPart:
+        """Separate the rows of a new chunk that must not replace each other, and count blank keys."""
+        older, keyless, unnumbered = read.destination.reader.uuids.take_findings()
         entries, numbers = read.entries, read.numbers
+        if older:
+            read = replace(read, older=older)
         if keyless or unnumbered:
             empty = sorted(unnumbered)
             keys = self._keys_of(read)
             self._renumber(read, [f"empty/{keys[position]}" for position in empty], empty)
             blank = [numbers[position] for position in sorted([*keyless, *empty])]
-            self.tally.without_key += len(blank)
-            self.tally.rows_without_key += blank[: LISTED_SKIPS - len(self.tally.rows_without_key)]
+            self.without_key += len(blank)
+            self.rows_without_key += blank[: LISTED_SKIPS - len(self.rows_without_key)]
             read = replace(read, empty_keys={numbers[it] for it in empty}, new_uuids={entries[it][1] for it in keyless})
         if read.destination.renumbers:
-            self.tally.renumbered += self._renumber(read, self._keys_of(read), range(len(entries)))
+            self.renumbered += self._renumber(read, self._keys_of(read), range(len(entries)))
         return read
 
     def with_repeats(self, read: ReadPart) -> ReadPart:
@@ -103,10 +109,10 @@ class RowCounter:
                 read.renumber(position, count)
         return renumbered
 
-    def final_tally(self) -> ImportCounts:
-        """Return the row counts, with `replaced` filled in. Call this after the last row."""
-        self.tally.replaced = self._replaced.total()
-        return self.tally
+    @cached_property
+    def replaced(self) -> int:
+        """The number of rows that a later row has replaced. Ask only when all rows have a result."""
+        return self._replaced.total()
 
     def _key(self, class_name: str, tenant: str | None, uuid: str) -> str:
         """Return the uuid, prefixed with the class and the tenant if they are not the import's own."""
@@ -118,10 +124,31 @@ class RowCounter:
 
         A failed row counts neither as replacing another row nor as being replaced.
         """
-        self.tally.failed += len(objects)
+        self.failed += len(objects)
         job = self._job
         if objects and not job.main.renumbers and (job.main.reader.uuids.has_key or job.other_destinations):
             self._replaced.add([self._key(*each) for each in objects if each[2]], -1)
+
+    def remarks(self) -> list[str]:
+        """Return messages about the rows that were skipped, had no key, had a duplicate `id`, or were replaced."""
+        lines: dict[str, list[str]] = {}
+        for line, reason in self.skipped_rows:
+            lines.setdefault(reason, []).append(str(line))
+        remarks: list[str] = []
+        for reason, numbers in lines.items():
+            noun = "lines" if len(numbers) > 1 else "line"
+            more = " and more" if len(numbers) > 5 else ""
+            remarks.append(f"skipped {noun} {', '.join(numbers[:5])}{more}: {reason}")
+        if self.without_key:
+            remarks.append(
+                f"rows whose key is empty: {self.without_key:,}. The first is row {self.rows_without_key[0] + 1:,}. "
+                "Each import stores a row again if its key is None or an empty cell. To prevent that, give it a key"
+            )
+        if self.renumbered:
+            remarks.append(f"rows that repeat the id of an earlier row, and got their own uuid: {self.renumbered:,}")
+        if self.replaced:
+            remarks.append(f"rows that were replaced by a later row with the same uuid: {self.replaced:,}")
+        return remarks
 
 
 class ReplacedRows:
@@ -155,42 +182,3 @@ class ReplacedRows:
                 stored = Counter(hashes) - Counter(self._failed[group])
                 total += stored.total() - len(stored)
         return total
-
-
-@dataclass(slots=True)
-class ImportCounts:
-    """The row counts of an import.
-
-    `renumbered` counts the rows that got a separate uuid because an earlier row has the same `id`. `without_key` counts
-    the rows whose key is blank.
-    """
-
-    read: int = 0
-    failed: int = 0
-    skipped: int = 0
-    replaced: int = 0
-    renumbered: int = 0
-    skipped_rows: list[SkippedRow] = field(default_factory=list[SkippedRow])
-    without_key: int = 0
-    rows_without_key: list[int] = field(default_factory=list[int])
-
-    def remarks(self) -> list[str]:
-        """Return messages about the rows that were skipped, had no key, had a duplicate `id`, or were replaced."""
-        lines: dict[str, list[str]] = {}
-        for line, reason in self.skipped_rows:
-            lines.setdefault(reason, []).append(str(line))
-        remarks: list[str] = []
-        for reason, numbers in lines.items():
-            noun = "lines" if len(numbers) > 1 else "line"
-            more = " and more" if len(numbers) > 5 else ""
-            remarks.append(f"skipped {noun} {', '.join(numbers[:5])}{more}: {reason}")
-        if self.without_key:
-            remarks.append(
-                f"rows whose key is empty: {self.without_key:,}. The first is row {self.rows_without_key[0] + 1:,}. "
-                "Each import stores a row again if its key is None or an empty cell. To prevent that, give it a key"
-            )
-        if self.renumbered:
-            remarks.append(f"rows that repeat the id of an earlier row, and got their own uuid: {self.renumbered:,}")
-        if self.replaced:
-            remarks.append(f"rows that were replaced by a later row with the same uuid: {self.replaced:,}")
-        return remarks

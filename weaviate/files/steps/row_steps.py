@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 
     from weaviate.connect.flow import Flow
-    from weaviate.files.plan.row_reader import Converted, Entry, RowReader
+    from weaviate.files.plan.row_reader import Entry, RowReader
     from weaviate.files.steps.job_context import JobContext
     from weaviate.files.steps.row_counter import RowCounter
     from weaviate.files.steps.stored_rows import StoredRows
@@ -49,7 +49,7 @@ class RowSteps:
         self.waiting: deque[ReadPart] = deque()
         self.ready: deque[ReadPart] = deque()
         self.has_embeds = embeds and bool(job.request.given_vectors.embeds)
-        self._embedding = EmbeddingQueue(job, self.ready, counter.tally) if self.has_embeds else None
+        self._embedding = EmbeddingQueue(job, self.ready, counter) if self.has_embeds else None
         self._finish = self._embedding.add if self._embedding else self.ready.append
         self._job = job
         self._offered = steps, stored
@@ -66,14 +66,13 @@ class RowSteps:
             self._stored = stored
         self._reader = destination.reader
 
-    def add(self, destination: Destination, part: Part, converted: Converted) -> None:
+    def add(self, destination: Destination, part: Part, entries: list[Entry]) -> None:
         """Pass on a converted chunk, or hold it for `settle`."""
         if destination.reader is not self._reader:
             self._choose(destination)
-        entries, older, keyless, unnumbered = converted
-        read = ReadPart(destination, part, entries, self.counter.next_numbers(len(entries)), older=older)
+        read = ReadPart(destination, part, entries, self.counter.next_numbers(len(entries)))
         if destination.reader.uuids.has_key:
-            read = self.counter.separate(read, keyless, unnumbered)
+            read = self.counter.separate(read)
         if block := self._job.block:
             uuids = [*(uuid for _, uuid, _ in read.entries), *filter(None, map(uuid_in, part.items))]
             self._overtakes_block |= any(block.queue.has_object(uuid, destination.tenant) for uuid in uuids)
@@ -153,8 +152,7 @@ class RowSteps:
 class WriteRules(Step):
     """The step that runs the rules of `_write` on whole objects. It fails each row that they refuse."""
 
-    def applies_to(self, destination: Destination) -> bool:
-        del destination
+    def applies_to(self, _: Destination, /) -> bool:
         return not self._job.is_copy
 
     def wants(self, read: ReadPart) -> bool:
