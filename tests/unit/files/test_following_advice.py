@@ -169,7 +169,7 @@ def test_the_objects_that_an_update_asks_for(books):
 def test_the_function_that_finds_the_objects_of_a_copy(books):
     books.client.batch.import_objects([ROW], "FormerName", uuid="isbn")
     books.load(books.client.data_object.export("FormerName"))
-    with pytest.raises(UserWarning, match=re.escape('uuid=lambda row: generate_uuid5(row["isbn"], "FormerName")')):
+    with pytest.raises(ValueError, match=re.escape('uuid=lambda row: generate_uuid5(row["isbn"], "FormerName")')):
         books.load([ROW], uuid="isbn")
 
     books.load([ROW], uuid=lambda row: generate_uuid5(row["isbn"], "FormerName"))

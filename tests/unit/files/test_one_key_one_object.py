@@ -1,6 +1,7 @@
-"""A key finds its object however it is spelled, or a warning comes first. A blank key fails, or is reported."""
+"""A key finds its object however it is spelled, or the job stops. A blank key fails, or is reported."""
 
 import asyncio
+from datetime import UTC, date, datetime
 
 import pandas
 import pytest
@@ -9,6 +10,7 @@ import weaviate
 from tests.support.stand_ins import client_behind
 from tests.unit.files.inputs import FORMS, IDS, written
 from weaviate.connect.transport import Response
+from weaviate.exceptions import BatchError
 from weaviate.util import generate_uuid5
 
 WRITES = {
@@ -50,8 +52,7 @@ def test_a_few_objects_in_another_spelling_are_found_among_many(books):
 def test_texts_that_look_like_one_number_stay_two_keys(books):
     books.load(rows_of(["1"]), uuid="sku")
 
-    with pytest.warns(UserWarning, match=OTHER_UUIDS):
-        books.load(rows_of(["1.0"]), uuid="sku")
+    books.load(rows_of(["1.0"]), uuid="sku")
     books.load(rows_of(["1", "1.0"]), uuid="sku")
 
     assert books.column("sku") == ["1", "1.0"]
@@ -86,17 +87,51 @@ def test_rows_that_repeat_an_id_are_found_through_an_alias_with_asyncio():
     assert len(asyncio.run(run())) == 60
 
 
-@pytest.mark.parametrize("write", WRITES)
+@pytest.mark.parametrize("write", ["import", "replace", "skip", "upsert"])
 @pytest.mark.parametrize("keys", [["a", "b"], ["new", "b"]], ids=["known keys", "a new key first"])
-def test_a_copy_warns_before_the_first_write(books, write, keys):
+def test_rows_for_a_copy_are_refused_before_the_first_write(books, write, keys):
     books.client.batch.import_objects(rows_of("ab", "old"), "Former", uuid="sku")
     books.load(books.client.data_object.export("Former"))
     before = books.contents()
 
-    with pytest.raises(UserWarning, match=OTHER_UUIDS):  # warnings are errors in tests
+    with pytest.raises(ValueError, match=OTHER_UUIDS):
         WRITES[write](books.client.batch, rows_of(keys), "Book", "sku")
 
     assert books.contents() == before
+
+
+def test_an_update_of_a_copy_fails_its_rows_and_logs_why(books, caplog):
+    books.client.data_object.create({"sku": "a", "title": "old"}, "Book")
+
+    with pytest.raises(BatchError):
+        books.client.batch.update_objects("Book", rows_of("a"), uuid="sku", raise_on_error=True)
+
+    assert books.column("title") == ["old"]
+    assert OTHER_UUIDS in caplog.text
+
+
+def test_a_sync_replaces_objects_with_other_uuids(books):
+    books.client.data_object.create({"sku": "a", "title": "old"}, "Book")
+
+    books.load(rows_of("a"), uuid="sku", delete_missing="all")
+
+    assert list(books.objects()) == [generate_uuid5("a", "Book")]
+
+
+def test_a_function_adds_a_row_whose_key_another_object_has(books):
+    books.client.data_object.create({"sku": "a", "title": "old"}, "Book")
+
+    books.load(rows_of("a"), uuid=lambda row: generate_uuid5(row["sku"], "Book"))
+
+    assert books.column("title") == ["new", "old"]
+
+
+def test_an_unnamed_id_may_be_that_of_another_source(books):
+    books.load([{"id": 1, "title": "Eels"}], uuid="content")
+
+    books.load([{"id": 1, "title": "Rays"}])
+
+    assert books.column("title") == ["Eels", "Rays"]
 
 
 def test_new_keys_beside_objects_with_other_uuids_are_a_line_in_the_log(books, caplog):
@@ -106,21 +141,21 @@ def test_new_keys_beside_objects_with_other_uuids_are_a_line_in_the_log(books, c
     assert OTHER_UUIDS in caplog.text
 
 
-def test_a_known_key_warns_also_after_new_ones_were_written(books):
+def test_a_known_key_is_refused_also_after_new_ones_were_written(books):
     books.client.data_object.create({"sku": "a"}, "Book")
 
-    with pytest.raises(UserWarning, match=OTHER_UUIDS):
+    with pytest.raises(ValueError, match=OTHER_UUIDS):
         WRITES["upsert"](books.client.batch, iter(rows_of("bca")), "Book", "sku")
 
     assert books.column("sku") == ["a", "b", "c"]
 
 
 @pytest.mark.parametrize(("kind", "key"), [("date", "2024-03-25"), ("int", "007"), ("number", "2.50")])
-def test_a_key_that_an_export_spells_in_another_way_warns(books, kind, key):
+def test_a_key_that_an_export_spells_in_another_way_is_refused(books, kind, key):
     books.create(sku=kind)
     books.load(rows_of([key]), uuid="sku")
 
-    with pytest.raises(UserWarning, match=OTHER_UUIDS):
+    with pytest.raises(ValueError, match=OTHER_UUIDS):
         books.load(books.client.data_object.export("Book").to_pandas().drop(columns="id"), uuid="sku")
 
 
@@ -136,6 +171,25 @@ def test_repeated_and_later_imports_do_not_warn(books, form, kind, first, later)
         books.load(written(rows_of(keys), form, books.folder), uuid="sku")
 
     assert len(books.objects()) == 2
+
+
+@pytest.mark.parametrize(
+    "key_of",
+    [
+        lambda day: date(2024, 3, day),
+        lambda day: datetime(2024, 3, day, tzinfo=UTC),
+        "2024-03-0{}T00:00:00.000Z".format,
+    ],
+    ids=["date", "datetime", "milliseconds"],
+)
+def test_a_rerun_that_is_keyed_by_dates_reports_no_duplicates(books, key_of, caplog):
+    rows = rows_of(map(key_of, [1, 2, 3]))
+
+    for some in rows, rows, rows[:1]:
+        books.load(some, uuid="sku")
+
+    assert len(books.objects()) == 3
+    assert OTHER_UUIDS not in caplog.text
 
 
 def test_new_rows_beside_many_with_one_id_do_not_warn(books):

@@ -3,11 +3,11 @@
 A derived uuid depends on the exact text of both. But the key 101 comes back from an export as 101.0, and an alias is a
 second name for a class. New objects must keep getting the uuids that released versions derive. So each row is also
 looked up under its other possible uuids. Some uuids can't be guessed, for example in a copy of a class. A sample of the
-stored objects reveals that case, and the user gets a warning or a note.
+stored objects reveals that case. The job then stops before it stores a sampled object a second time.
 
 Limits:
 
-* That warning does not cover `uuid="content"`.
+* That check does not cover `uuid="content"`.
 * With `uuid="content"`, a row with 1 finds an object that was stored with 1.0 only if the sample has such a float.
 * If uuids can't be looked up in bulk, as in an update from a generator, only the spellings of the sample are tried.
 """
@@ -16,7 +16,7 @@ from __future__ import annotations
 
 import re
 from contextlib import suppress
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import data_type_of, section
@@ -176,26 +176,34 @@ class KeySpellings:
             return [derived_uuid(f"{whole[1]}.0" if as_float else whole[1], name) for name, as_float in forms]
         return [derived_uuid(key, name) for name, as_float in forms if not as_float]
 
-    def check(self, parts: Sequence[ReadPart], older: OlderUuids) -> Flow[str | None]:
-        """Return a warning if a row has the key of a sampled object, but does not get its uuid. Otherwise return None.
+    def check(self, parts: Sequence[ReadPart], older: OlderUuids) -> Flow[None]:
+        """Raise `ValueError` if a row has the key of a sampled object, and would be stored under another uuid.
 
         Call this again for later rows as long as there are `strays`. If most sampled objects are strays, the user gets
         a note even if no row has their keys.
         """
         rows = list(self._keys([read for read in parts if read.destination is self._destination]))
         if not rows:
-            return None
+            return
         self.strays = self.strays or (yield from self._find_strays(rows, older))
         items: list[object] = [item for read in parts for item in read.part.items[:1]]
         item = items[0] if items else dict[str, Any]()
-        by_key = {self._comparable(value): (given, uuid) for given, value, uuid in rows}
+        by_key = {self._comparable(value): (given, value, uuid) for given, value, uuid in rows}
         for uuid, key in self.strays:
             row = by_key.get(self._comparable(key))
-            if row and uuid not in {row[1], *self.uuids_of(row[0])}:
-                return self._warning(uuid, key, item)
+            if row and uuid not in {row[2], *self.uuids_of(row[0])}:
+                if self._is_duplicate(row[1], key):
+                    raise ValueError(self._describe(uuid, key, item))
+                self._say(Note(self._describe(*self.strays[0], item)))
         if 2 * len(self.strays) > len(self.sample):
-            self._say(Note(self._warning(*self.strays[0], item)))
-        return None
+            self._say(Note(self._describe(*self.strays[0], item)))
+
+    def _is_duplicate(self, value: Any, stored: Any) -> bool:
+        """Return True if a row whose key is like a stored one is sure to leave two objects for one key."""
+        request = self._destination.plan.request
+        # Other sources count an unnamed `id` from 1 too, and a sync deletes the older object.
+        stays_beside = bool(request.uuid) and request.creates and request.delete_missing is None
+        return stays_beside and (self._data_type != "text" or value == stored)
 
     def _find_strays(self, rows: Sequence[tuple[Any, Any, str]], older: OlderUuids) -> Flow[list[tuple[str, Any]]]:
         """Return the sampled objects whose keys lead to no stored object. `rows` show how the source spells keys."""
@@ -209,7 +217,8 @@ class KeySpellings:
         suspects = dict(matched)
         # Check all sampled objects only if stored keys give the same uuids as the rows. A stored date, or the number 7
         # for "007", does not show how the rows spell the key.
-        if all(given == value or {*self.uuids_of(given)} & {*self.uuids_of(value)} for given, value, _ in rows):
+        are_alike = (given == value or {*self.uuids_of(given)} & {*self.uuids_of(value)} for given, value, _ in rows)
+        if self._data_type != "date" and all(are_alike):
             suspects = {uuid: self.uuids_of(key) for uuid, key in self.sample if not is_uuid(key)} | matched
         suspects = {uuid: candidates for uuid, candidates in suspects.items() if sampled.isdisjoint(candidates)}
         existing = yield from older.find([(self._destination, candidates) for candidates in suspects.values()])
@@ -231,14 +240,15 @@ class KeySpellings:
         text = str(key).strip()
         with suppress(ValueError):
             if self._data_type == "date":
-                return datetime.fromisoformat(text)
+                moment = datetime.fromisoformat(text)
+                return moment.replace(tzinfo=moment.tzinfo or UTC)
             if self._data_type in NUMBER_TYPES:
                 return float(text)
         whole = _WHOLE_NUMBER.fullmatch(text)
         return whole[1] if whole else text
 
     def _key_in(self, item: object) -> str:
-        """Return the Python source that reads the key from a row like `item`, such as `row["isbn"]`, for a warning."""
+        """Return the Python source that reads the key from a row like `item`, such as `row["isbn"]`, for a message."""
         if hasattr(item, "__getitem__"):
             is_path = self._column in self._destination.plan.edits.found_paths
             keys = self._column.split(".") if is_path else [self._column]
@@ -248,16 +258,17 @@ class KeySpellings:
         attribute = names[0] if names and self._column not in names else self._column
         return f"row.{attribute}"
 
-    def _warning(self, uuid: str, key: Any, item: object) -> str:
+    def _describe(self, uuid: str, key: Any, item: object) -> str:
         name = self._destination.class_name
         creates = self._destination.plan.request.creates
-        effect = "are stored a second time" if creates else "are not found"
+        effect = "become duplicates" if creates else "are not found"
         return (
             f"{name} has objects whose uuids are not derived from {self._column} as this call derives them, such as "
             f"{uuid} with the {self._property} {shortened(key)}. Rows with such keys {effect}. This happens if the "
             "objects were created with random uuids, after a copy from another class, or if keys are spelled in "
             "another way. Give each row the uuid of its object: "
-            f'for a copy, uuid=lambda row: generate_uuid5({self._key_in(item)}, "FormerName").'
+            f'for a copy, uuid=lambda row: generate_uuid5({self._key_in(item)}, "FormerName"). '
+            f'To add the rows anyway, write "{name}" there.'
         )
 
 
@@ -268,7 +279,7 @@ class OtherUuids:
         self._job = job
         self._older = OlderUuids(job.look_up, job.say)
         self._former_rows = FormerRows(job.connection, self._older, job.say)
-        self._unchecked: KeySpellings | None = None  # set as long as rows must pass `_check_keys`
+        self._unchecked: KeySpellings | None = None  # set as long as rows must pass its check
 
     def applies_to(self, read: ReadPart) -> bool:
         """Return True if a chunk of rows must pass `resolve`."""
@@ -276,7 +287,10 @@ class OtherUuids:
 
     def resolve(self, parts: list[ReadPart]) -> Flow[None]:
         """Look up the other uuids of these rows."""
-        yield from self._check_keys(parts)
+        if self._unchecked and parts:
+            yield from self._unchecked.check(parts, self._older)
+            if not self._unchecked.strays:
+                self._unchecked = None
         yield from self._older.restore(parts)
         yield from self._former_rows.check(parts)
 
@@ -299,14 +313,3 @@ class OtherUuids:
         destination.use_spellings(spellings, was_empty=spellings.saw_no_objects)
         if spellings.sample:
             self._unchecked = spellings
-
-    def _check_keys(self, parts: list[ReadPart]) -> Flow[None]:
-        """Warn before a row is written whose key a stored object has under a uuid that can't be derived from it."""
-        if self._unchecked is None or not parts:
-            return
-        text = yield from self._unchecked.check(parts, self._older)
-        if text:
-            self._job.warn(text)
-        # Reset this last, so that no row is sent if the warning is raised as an error.
-        if text or not self._unchecked.strays:
-            self._unchecked = None
