@@ -254,9 +254,11 @@ def test_vectors_under_another_keyword_are_not_lost(books, option):
 @pytest.mark.parametrize(
     "option", [{"normalize_embeddings": True}, {"vectorizer": "none"}, {"embedding_model": "small"}]
 )
-def test_unknown_options_without_vectors_still_only_warn(books, option):
-    with pytest.warns(UserWarning, match="does not exist and is ignored"):
-        assert books.load(ROWS, **option).stored == 3
+def test_unknown_options_without_vectors_get_no_advice_on_vectors(books, option):
+    with pytest.raises(TypeError, match="has no argument") as caught:
+        books.load(ROWS, **option)
+
+    assert "pass the vectors" not in str(caught.value)
 
 
 def test_rows_with_repeated_labels_are_not_advised_to_pair_by_index(books):

@@ -122,10 +122,8 @@ def test_skipping_with_asyncio():
 
 
 def test_a_misspelled_option_is_named(books):
-    with pytest.warns(UserWarning, match="'progres' does not exist and is ignored, did you mean 'progress'") as warned:
+    with pytest.raises(TypeError, match="no argument 'progres', did you mean 'progress'"):
         books.load([{"isbn": "a"}], progres=False)
-
-    assert warned[0].filename.endswith("inputs.py")
     with pytest.raises(ValueError, match='"replace" or "skip", \'ignore\' was given'):
         books.load([{"isbn": "a"}], if_exists="ignore")
 

@@ -52,14 +52,11 @@ def test_an_instruction_that_an_import_can_not_follow_is_an_error_with_advice(bo
         *("seperator", "skip_line", "row_key", "sheet_name", "_"),
     ],
 )
-def test_other_unknown_keywords_only_warn(books, keyword):
-    with pytest.warns(UserWarning, match=f"'{keyword}' does not exist and is ignored"):
-        assert books.load(ROWS, **{keyword: "a"}).stored == 1
+def test_other_unknown_keywords_are_errors_too(books, keyword):
+    with pytest.raises(TypeError, match=f"import_objects has no argument '{keyword}'"):
+        books.load(ROWS, **{keyword: "a"})
 
-
-def test_the_error_comes_before_the_warning_about_another_keyword(books):
-    with pytest.raises(TypeError, match="tenant_name"):
-        books.load(ROWS, verbose=True, tenant_name="b")
+    assert not books.client.schema.exists("Book")
 
 
 def test_asyncio_overwrites_nothing():

@@ -1,8 +1,4 @@
-"""Decides what happens to an unknown keyword of an import or an update.
-
-An import ignores an unknown keyword with a warning. But if the keyword seems to say what is written or where, ignoring
-it could overwrite objects or fill the wrong tenant, so the import raises before it writes. An update rejects all.
-"""
+"""Rejects an unknown keyword of an import or an update, and names the argument that the caller may have meant."""
 
 from __future__ import annotations
 
@@ -14,7 +10,6 @@ from typing import TYPE_CHECKING
 from weaviate._core.hints import did_you_mean
 from weaviate.files.options import FileOptions
 from weaviate.files.options.given_vectors import is_matrix
-from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
@@ -72,6 +67,7 @@ _ADVICE = {
     "if_exists": ', did you mean \'if_exists\'? It takes "replace" or "skip"',
     "vector": ': pass the vectors as vector=embeddings, or named vectors as vector={"name": embeddings}',
     "drop": ': to leave out a column, pass rename={"name": None}',
+    "consistency_level": ": set it with client.batch.configure(consistency_level=...)",
     "dry_run": ": to check a file without writing, run `weaviate-typed import --dry-run`",
     "where": ": pass only the rows that you want to store",
     "limit": ": pass only the rows that you want to store",
@@ -94,15 +90,13 @@ _LEAST_SIMILARITY = 0.75
 
 
 def check_import_keywords(options: Mapping[str, object]) -> None:
-    """Raise `TypeError` for an unknown keyword that seems to decide what is written or where. Warn about the others."""
+    """Raise `TypeError` for any unknown keyword."""
     known = [*FileOptions.__annotations__, *_IMPORT_ARGUMENTS]
-    unknown = [keyword for keyword in options if keyword not in known]
-    for keyword in unknown:
-        if meant := _meaning(keyword, options[keyword]):
-            advice = _ADVICE.get(meant, f", did you mean {meant!r}?")
-            raise TypeError(f"import_objects has no argument {keyword!r}{advice}")
-    for keyword in unknown:
-        warn_caller(f"The option {keyword!r} does not exist and is ignored{did_you_mean(keyword, known)}")
+    for keyword, value in options.items():
+        if keyword not in known:
+            meant = _meaning(keyword, value)
+            hint = f", did you mean {meant!r}?" if meant else did_you_mean(keyword, known)
+            raise TypeError(f"import_objects has no argument {keyword!r}{_ADVICE.get(meant or keyword, hint)}")
 
 
 def check_update_keywords(options: Mapping[str, object], arguments: Collection[str]) -> None:
@@ -113,7 +107,7 @@ def check_update_keywords(options: Mapping[str, object], arguments: Collection[s
             meant = _meaning(keyword, value)
             advice = f", did you mean {meant!r}?" if meant in known else did_you_mean(keyword, known)
             if keyword == "consistency_level":
-                advice = ": set it with client.batch.configure(consistency_level=...)"
+                advice = _ADVICE[keyword]
             raise TypeError(f"update_objects has no argument {keyword!r}{advice}")
 
 
