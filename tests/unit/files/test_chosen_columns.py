@@ -104,7 +104,7 @@ def test_a_column_that_no_property_can_hold_does_not_fail_its_row(books):
 
 
 def test_columns_still_names_the_columns_of_a_file_without_a_header(books):
-    books.load(books.file("words.csv", "word\ntide\n"), columns=["word"])
+    books.load(books.file("words.csv", "word\ntide\n"), columns=["word"], skip_lines=0)
     books.load(books.file("old.csv", "a,b\nsea,x\n"), columns=["word", "b"], skip_lines=1)
 
     assert books.column("word") == ["sea", "tide", "word"]
@@ -190,7 +190,7 @@ def test_functions_and_failed_rows_get_the_whole_row(books):
 def test_the_advice_for_other_uuids_reads_a_nested_key(books):
     books.load([{"id": ID, "title": "Tides"}])
 
-    with pytest.warns(UserWarning, match=r'row\["_source"\]\["title"\]'):
+    with pytest.raises(ValueError, match=r'row\["_source"\]\["title"\]'):
         books.client.batch.import_objects(HITS, "Book", uuid="_source.title", columns=["_source.title"])
 
 
@@ -269,12 +269,23 @@ def test_dicts_may_lack_a_named_key_which_is_logged(books, caplog):
 
 
 @pytest.mark.parametrize("kind", ["csv", "xlsx"])
-def test_a_header_that_a_misspelled_choice_turns_into_a_row_is_logged(books, kind, caplog):
-    books.load(source(books, kind, PEOPLE), columns=["name", "team", "salary"])
-    assert "looks like a header" not in caplog.text
+def test_a_misspelled_choice_does_not_turn_the_header_into_a_row(books, kind):
+    with pytest.raises(ValueError, match=r"the line with name, team, salary looks like a header.* 'salry'"):
+        books.load(source(books, kind, PEOPLE), columns=["name", "team", "salry"])
 
-    books.load(source(books, kind, PEOPLE), columns=["name", "team", "salry"])
-    assert "the line with name, team, salary looks like a header" in caplog.text
+    assert not books.client.schema.exists("Book")
+
+
+def test_a_row_below_the_header_may_have_the_name_of_a_column(books):
+    books.load(books.file("a.csv", "name,team,salary\nAda,team,100\n"), columns=["name", "team"])
+
+    assert properties(books) == [{"name": "Ada", "team": "team"}]
+
+
+def test_a_first_row_that_looks_like_a_header_is_stored_on_request(books):
+    books.load(books.file("a.csv", "Ada,team\nBen,solo\n"), columns=["name", "team"], skip_lines=0)
+
+    assert books.column("name") == ["Ada", "Ben"]
 
 
 @pytest.mark.parametrize("kind", TYPED)
@@ -363,10 +374,11 @@ def test_columns_can_be_an_iterator(books):
     assert [item["properties"] for item in books.client.data_object.iterate("Book")] == [{"name": "Ada"}]
 
 
-def test_empty_columns_get_a_note(books, caplog):
-    books.client.batch.import_objects(PEOPLE, "Book", columns=[])
+def test_empty_columns_are_refused(books):
+    with pytest.raises(ValueError, match="columns is empty"):
+        books.client.batch.import_objects(PEOPLE, "Book", columns=[])
 
-    assert "all columns are stored" in caplog.text
+    assert not books.client.schema.exists("Book")
 
 
 @pytest.mark.parametrize("null", [["NULL", "n/a"], -999])
