@@ -14,14 +14,22 @@ def stored(client):
     return [(each["properties"], each["vector"]) for each in client.data_object.iterate("Note", include=["vector"])]
 
 
-def test_an_old_vector_is_a_property_of_a_new_class_for_every_row_with_one_warning(client):
-    rows = iter([*ROWS * 60, ROWS[0] | {"later": "column"}])
+@pytest.mark.parametrize("form", [list, iter])
+def test_an_old_vector_adds_no_property_to_a_new_class(client, form):
+    rows = form([*ROWS * 60, ROWS[0] | {"later": "column"}])
 
-    with pytest.warns(UserWarning, match=r"vector becomes a property .* rename=\{'vector': None\}") as caught:
-        client.batch.import_objects(rows, "Note", vector=lambda _: [3, 4])
+    client.batch.import_objects(rows, "Note", vector=lambda _: [3, 4])
 
-    assert len(caught) == 1
-    assert [(values["vector"], vector) for values, vector in stored(client)] == [([1, 2], [3, 4])] * 61
+    assert [("vector" in values, vector) for values, vector in stored(client)] == [(False, [3, 4])] * 61
+
+
+@pytest.mark.parametrize("declared", [{}, {"vector": [1.0, 2.0]}])
+def test_a_new_typed_class_keeps_an_old_vector_only_if_it_declares_the_property(client, declared):
+    properties = [prop("title", "text"), *(prop(name, "number[]") for name in declared)]
+
+    client.batch.import_objects(ROWS, typed({"class": "Note", "properties": properties}), vector=[[3, 4]])
+
+    assert stored(client) == [({"title": "Tides", **declared}, [3, 4])]
 
 
 @pytest.mark.parametrize("exists", [False, True])

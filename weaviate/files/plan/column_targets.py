@@ -108,9 +108,9 @@ def is_old_vector(plan: ImportPlan, name: str) -> bool:
 
 
 def drops_old_vector(plan: ImportPlan, name: str) -> bool:
-    """Return True if an old vector is left out. In a class that this import creates, it becomes a property."""
-    is_kept = plan.definition is None or plan.names.property_of(name) in plan.inferred
-    return not is_kept and is_old_vector(plan, name)
+    """Return True if an old vector is left out. A hidden class, or a typed one to be created, may have a property."""
+    may_have_it = plan.is_hidden or (plan.definition is None and plan.request.row_names is not None)
+    return not may_have_it and is_old_vector(plan, name)
 
 
 def is_only_key(plan: ImportPlan, name: str) -> bool:
