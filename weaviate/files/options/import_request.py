@@ -281,7 +281,7 @@ def _key_of_parts(parts: list[object]) -> str | PropertyKey | CompoundKey:
 
 
 def check_options(options: FileOptions) -> None:
-    """Raise `FileError` or `TypeError` if an option has an invalid value, and report unknown options."""
+    """Raise `FileError` or `TypeError` if an option is unknown, or has an invalid value."""
     check_import_keywords(options)
     if (decimal := options.get("decimal")) not in {None, ".", ","}:
         raise FileError(f"the decimal mark must be . or , and not {decimal!r}", "decimal", ",")

@@ -268,7 +268,7 @@ class KeySpellings:
             "objects were created with random uuids, after a copy from another class, or if keys are spelled in "
             "another way. Give each row the uuid of its object: "
             f'for a copy, uuid=lambda row: generate_uuid5({self._key_in(item)}, "FormerName"). '
-            f'To add the rows anyway, write "{name}" there.'
+            f'To add the rows anyway, write "{name}" there, or name no key.'
         )
 
 
