@@ -15,7 +15,6 @@ from weaviate.connect.flow import BackgroundTasks, BackgroundThreads
 from weaviate.data.arrow_columns import unpacked
 from weaviate.data.object_origin import typed_page
 from weaviate.data.uuid_ranges import UuidRanges
-from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
@@ -180,12 +179,15 @@ class BaseExport(Generic[T, B]):
         self._bar.close()
 
     def _start_conversion(self) -> None:
-        """Warn if an earlier conversion or `close` has ended the export. After a loop, the rest may be wanted."""
+        """Raise if an earlier conversion or `close` has ended the export. After a loop, the rest may be wanted."""
         was_converted = self._is_converted and self._returned > 0
         was_closed_early = self._is_closed and self.position is not None
         if was_converted or was_closed_early:
-            Warnings.export_used_up(self._reader.name)
-        elif self._is_closed and self._returned:
+            raise ValueError(
+                f"this export of {self._reader.name} was already converted or closed, so the result would lack "
+                "objects: keep the first result, or call export again"
+            )
+        if self._is_closed and self._returned:
             _LOG.warning("The result is empty, because the export of %s has returned all objects.", self._reader.name)
         self._is_converted = True
 
