@@ -177,3 +177,15 @@ def test_the_schema_beside_an_export_is_that_of_the_latest_one(command, path):
     command("import", path, "--class", "Copy", *URL)
 
     assert stored("Copy") == stored("Note")
+
+
+def test_json_lines_replace_the_schema_that_an_earlier_export_left_beside_them(command):
+    store([{"name": "12", "size": 9}])
+    with weaviate.Client(path="library.db") as client:
+        client.data_object.create({"name": 5}, "Other")
+
+    command("export", "--class", "Other", "--out", "a.jsonl", "--schema", *URL)
+    command("export", "--class", "Note", "--out", "a.jsonl", *URL)
+    command("import", "a.jsonl", "--class", "Copy", *URL)
+
+    assert stored("Copy") == stored("Note")
