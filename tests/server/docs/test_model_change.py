@@ -108,10 +108,13 @@ def test_a_copy_of_a_file_names_the_way_to_the_vectors_of_the_server(server, tmp
             NEWEST_CACHED, {**WITHOUT_GRAPHQL, "ENABLE_MODULES": MODULE, "TRANSFORMERS_INFERENCE_API": model}
         ).url
 
-        copied = run_python("-m", "weaviate", "copy", "--from", tmp_path / "articles.db", "--to", url, check=True)
+        command = "-m", "weaviate", "copy", "--from", tmp_path / "articles.db", "--to", url
+        copied = run_python(*command, check=False)
+        run_python(*command, "--accept", "vectors", check=True)
         with weaviate.Client(url) as client:
             embed_again(client, "Article")
             answer = client.query.get("Article", ["slug"]).with_near_text("eels").with_limit(1).do()
 
+    assert copied.returncode == 1
     assert "Article: the vectors come from local mode" in copied.stderr
     assert answer == {"data": {"Get": {"Article": [{"slug": "eels"}]}}}

@@ -110,7 +110,7 @@ def test_an_alias_leads_to_a_class_that_the_target_has_migrated(source, copy, ta
     assert (copy().status, aliases_in(target)) == (0, {"Article": "Article_v2", "Live": "Article_v2"})
 
 
-@pytest.mark.parametrize("status", [401, 405, 500])
+@pytest.mark.parametrize("status", [401, 403, 404, 405, 500])
 def test_a_failed_list_of_aliases_fails_the_copy_after_its_objects(source, server, copy, status):
     source.alias.create("Live", "Article")
     server.answers["/v1/aliases"] = answer(status)
@@ -119,15 +119,6 @@ def test_a_failed_list_of_aliases_fails_the_copy_after_its_objects(source, serve
 
     assert (failed.status, accepted.status) == (1, 0)
     assert failed.out == f"{EQUAL} Aliases were not copied, because the source did not list them.\n"
-
-
-@pytest.mark.parametrize("status", [403, 404])
-def test_a_source_that_offers_no_aliases_is_copied(source, server, copy, status):
-    server.answers["/v1/aliases"] = answer(status)
-
-    done = copy()
-
-    assert (done.status, done.out) == (0, f"{EQUAL}\n")
 
 
 def test_the_summary_says_if_the_key_may_hide_aliases(source, server, copy):
