@@ -3,10 +3,10 @@
 Only the first run has `--strict`, `--client` and `--required`. After each change, these rules hold:
 
 * `--check` fails if and only if generating again changes a file.
-* An attribute writes the same property as before, or a warning says that it has moved.
+* An attribute writes the same property as before.
 * The required properties are those that the first run asked for.
 
-The histories stay within these limits, which docs/reference/generator-rules.md describes:
+The histories stay within these limits, which docs/reference/command-line.md describes:
 
 * A module does not remember `--name`, so each run repeats it.
 * A module keeps `--strict` and `--client`, so no run tries to drop them.
@@ -91,14 +91,14 @@ class History:
         old_attributes = self.project.attributes()
 
         check = self.project.generate(classes, *self._name_options(classes), "--check")
-        output = self._generate(classes)
+        self._generate(classes)
 
         has_changed = self.project.files() != old_files
         if has_changed and check.status == 0:
             yield "--check passed for an outdated module"
         if not has_changed and check.status != 0:
             yield f"--check failed for a current module: {check.output}"
-        yield from _silent_moves(old_attributes, self.project.attributes(), output)
+        yield from _moves(old_attributes, self.project.attributes())
         if wrong := self.project.required() ^ self.requirements.follow(owners_of(classes)):
             yield f"wrongly required or optional: {sorted(wrong)}"
 
@@ -110,23 +110,18 @@ class History:
         return [f"--name={place}={name}" for place, name in self.chosen_names.items() if place in places]
 
     def _generate(self, classes, *options):
-        """Generate the module, and return the output. If names collide, rename any property that the error offers."""
+        """Generate the module. If names collide or move, rename any property that the error offers."""
         while True:
             run = self.project.generate(classes, *self._name_options(classes), *options)
             if run.status == 0:
-                return run.output
+                return
             offered = set(re.findall(r"--name (\S+)=NAME", run.output)) - self.chosen_names.keys()
             assert offered, run.output
             self.chosen_names[self.random.choice(sorted(offered))] = f"other_{next(self.numbers)}"
 
 
-def _silent_moves(old, new, output):
-    """Yield a line for each attribute that has moved without a warning about it, or about an object around it."""
-    warned = {
-        stored(f"{owner}.{name}") for owner, name in re.findall(r"(\S+)\.\w+ is the property '(\w+)' now", output)
-    }
+def _moves(old, new):
+    """Yield a line for each attribute that writes another property than before."""
     for path in sorted(old.keys() & new.keys()):
-        place = new[path].place
-        is_warned = any(place == each or place.startswith(f"{each}.") for each in warned)
-        if place != old[path].place and not is_warned:
-            yield f"{path} moved from {old[path].place} to {place} in silence"
+        if new[path].place != old[path].place:
+            yield f"{path} moved from {old[path].place} to {new[path].place}"

@@ -108,23 +108,28 @@ def test_the_error_for_a_collision_advises_to_rename_the_newer_property(project)
     assert project.attributes()["Part.doc_id"].place == "Part.doc_id"
 
 
-def test_renaming_the_older_property_warns_that_its_name_moves(project):
+def test_renaming_the_older_property_is_refused_because_its_name_would_move(project):
     project.generate(part(text("doc_id")))
 
     run = project.generate(part(text("doc_id"), text("docId")), "--name=Part.doc_id=other")
 
-    assert run.status == 0
-    assert "warning: Part.doc_id is the property 'docId' now, and was 'doc_id'" in run.output
+    assert run.status != 0
+    assert "Part.doc_id was the property 'doc_id', and would now be 'docId'" in run.output
+    assert project.attributes()["Part.doc_id"].place == "Part.doc_id"
 
 
-def test_a_name_that_moves_without_a_collision_warns_in_both_directions(project):
+def test_a_name_moves_without_a_collision_only_on_request_in_both_directions(project):
     project.generate(part(text("iPAddress")))
+    both = part(text("iPAddress"), text("ip_address"))
 
-    added = project.generate(part(text("iPAddress"), text("ip_address")))
+    added = project.generate(both)
+    confirmed = project.generate(both, "--name=Part.ip_address=ip_address")
     dropped = project.generate(part(text("iPAddress")))
 
-    assert "warning: Part.ip_address is the property 'ip_address' now, and was 'iPAddress'" in added.output
-    assert "warning: Part.ip_address is the property 'iPAddress' now, and was 'ip_address'" in dropped.output
+    assert (added.status != 0, confirmed.status, dropped.status != 0) == (True, 0, True)
+    assert "confirm this one with --name Part.ip_address=ip_address" in added.output
+    assert "Part.ip_address was the property 'ip_address', and would now be 'iPAddress'" in dropped.output
+    assert project.attributes()["Part.ip_address"].place == "Part.ip_address"
 
 
 def test_a_respelled_property_keeps_its_name_without_a_warning(project):
