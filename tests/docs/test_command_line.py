@@ -29,8 +29,7 @@ def test_the_commands_run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> No
     monkeypatch.chdir(tmp_path)
     for name in ("WEAVIATE_API_KEY", "OPENAI_API_KEY"):
         monkeypatch.setenv(name, "secret")
-    for kind, name in (("json", "articles.jsonl"), ("text", "articles.csv")):
-        Path(name).write_text(text.partition(f"```{kind}\n")[2].partition("```")[0])
+    Path("articles.jsonl").write_text(text.partition("```json\n")[2].partition("```")[0])
     commands = [line for line in text.splitlines() if line.startswith("weaviate-typed ")]
 
     with ExitStack() as running:

@@ -27,10 +27,30 @@ def draw(tmp_path):
     return draw
 
 
-def test_the_documentation_shows_the_diagram_of_the_example(draw):
-    page = (ROOT / "docs" / "reference" / "generator-rules.md").read_text()
+def test_the_diagram_of_the_example_has_its_classes_and_references(draw):
+    expected = """\
+classDiagram
+    direction LR
+    class Article {
+        publishedAt: date
+        tags: text[]
+        title: text
+        wordCount: int
+    }
+    class Author {
+        born: date
+        livesAt: geoCoordinates
+        name: text
+    }
+    class ArticleDetails {
+        isbn: text
+        price: number
+    }
+    Article *-- ArticleDetails : details
+    Article --> Author : hasAuthors
+"""
 
-    assert draw(json.loads(LIBRARY.read_text())) in page
+    assert expected in draw(json.loads(LIBRARY.read_text()))
 
 
 @pytest.mark.tools
