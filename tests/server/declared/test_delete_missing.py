@@ -59,6 +59,13 @@ def test_skipped_rows_keep_their_objects(filled):
     assert filled.keys() == {"report.md#0"}
 
 
+def test_a_skipped_row_keeps_its_object_although_it_has_an_invalid_value(filled):
+    first, second = rows("report.md", 2)
+    result = filled.sync([first, second | {"position": "second"}], if_exists="skip")
+    assert (result.skipped, result.deleted) == (2, 7)
+    assert filled.keys() == {"report.md#0", "report.md#1"}
+
+
 def test_only_the_calls_tenant_loses_objects(declare, chunk, class_name):
     tenants = Class(declare(multiTenancyConfig={"enabled": True}), chunk)
     tenants.client.schema.add_class_tenants(class_name, ["acme", "globex"])

@@ -19,7 +19,7 @@ from weaviate.exceptions import BatchError, WeaviateBaseError
 from weaviate.gql.where import plain_where
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Sequence
 
     from weaviate.batch.results import FailedItem
     from weaviate.connect.flow import Flow
@@ -71,9 +71,9 @@ class MissingObjects:
             uuids.update(map(str.lower, page))
         return uuids
 
-    def keep(self, entries: Iterable[tuple[Any, str, Any]]) -> None:
-        """Note that the source has these rows."""
-        self._used.extend([uuid for values, uuid, _ in entries if not isinstance(values, Exception)])
+    def keep(self, uuids: list[str]) -> None:
+        """Note that the source has rows with these uuids."""
+        self._used.extend(uuids)
 
     def delete(self, failed: Sequence[FailedItem], replaced: int) -> Flow[None]:
         """Delete the listed objects that have no row, unless the source may be incomplete or for another scope."""
