@@ -16,10 +16,13 @@ from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
 from queue import Empty, Queue
-from typing import Any, Self, TypeAlias, cast
+from typing import TYPE_CHECKING, Any, Self, TypeAlias, cast
 
 from weaviate.connect.flow import take_from
 from weaviate.files.import_report import FileError
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
 
 Bytes: TypeAlias = "io.BufferedReader | gzip.GzipFile"
 
@@ -215,24 +218,21 @@ class InputText:
         if kind is MemoryError:
             raise FileError(f"not enough memory for what starts near line {max(self.line, 1)}") from None
 
-    def __iter__(self) -> Self:
-        return self
-
-    def __next__(self) -> str:
-        """Return the next line."""
+    def __iter__(self) -> Iterator[str]:
+        """Yield the remaining lines."""
         try:
-            line = self._text.readline(LONGEST_LINE + 1)
+            while line := self._text.readline(LONGEST_LINE + 1):
+                if (size := len(line)) > LONGEST_LINE:
+                    raise FileError(
+                        f"line {self.line + 1} has more than {LONGEST_LINE:,} characters, which is the limit"
+                    )
+                if self._is_strict and not line.isascii():
+                    self._check(line)
+                self.line += 1
+                self.characters += size
+                yield line
         except _UNREADABLE as error:
             raise self._unreadable(error) from None
-        if not line:
-            raise StopIteration
-        if len(line) > LONGEST_LINE:
-            raise FileError(f"line {self.line + 1} has more than {LONGEST_LINE:,} characters, which is the limit")
-        if self._is_strict and not line.isascii():
-            self._check(line)
-        self.line += 1
-        self.characters += len(line)
-        return line
 
     def read(self, size: int) -> str:
         """Return up to `size` characters."""
@@ -255,12 +255,15 @@ class InputText:
 
     def _check(self, part: str) -> None:
         """Raise `FileError` if the text contains bytes that could not be decoded."""
-        if found := _UNDECODED.search(part):
-            line = self.line + 1 + part.count("\n", 0, found.start())
-            later = part[max(found.start() - _LONGEST_WORD, 0) :][:_READ_AT_ONCE]
-            with suppress(*_UNREADABLE):
-                later += self._text.read(_READ_AT_ONCE)
-            raise self._wrong_encoding(line, _telling_word(later))
+        try:
+            part.encode()  # far faster than the search
+        except UnicodeEncodeError:
+            if found := _UNDECODED.search(part):
+                line = self.line + 1 + part.count("\n", 0, found.start())
+                later = part[max(found.start() - _LONGEST_WORD, 0) :][:_READ_AT_ONCE]
+                with suppress(*_UNREADABLE):
+                    later += self._text.read(_READ_AT_ONCE)
+                raise self._wrong_encoding(line, _telling_word(later)) from None
 
     def _unreadable(self, error: Exception) -> FileError:
         if isinstance(error, UnicodeDecodeError):
