@@ -189,6 +189,10 @@ class Part:
         item = self.items[position]
         return (self.sent or {}).get(id(item)) or Sent.of(item)
 
+    def given(self, position: int) -> Any:
+        """Return what the user's functions get for a row: its item, or else the row as the source has it."""
+        return (self.items or self.originals or self.rows)[position]
+
     def original_row(self, position: int) -> Any:
         """Return a row as the source has it, before any nested value was moved."""
         return (self.originals or self.rows)[position]

@@ -83,15 +83,7 @@ class ContentUuids:
         """
         if not (self._is_sheet or self._left_out):
             return None
-        former = omit(content, *self._left_out)
-        for name, key in self._keys.items():
-            cell = row.get(name)
-            if not isinstance(cell, ShownCell):
-                continue
-            if not cell.saved:
-                former.pop(key, None)
-            elif isinstance(former.get(key), str):
-                former[key] = cell.saved
+        former = with_saved_cells(omit(content, *self._left_out), row, self._keys)
         return None if former == content else former
 
     def marked(self, uuids: Iterable[str], former: JsonObject, content: JsonObject) -> list[FormerUuid]:
@@ -102,6 +94,13 @@ class ContentUuids:
         for uuid in marked:
             uuid.unhashed = unhashed
         return marked
+
+
+def with_saved_cells(values: JsonObject, row: JsonObject, keys: Mapping[str, str | None]) -> JsonObject:
+    """Return the values of a sheet's row as its cells are saved, not shown. `keys` has the key of each column."""
+    saved = {key: cell.saved for name, key in keys.items() if key and isinstance(cell := row.get(name), ShownCell)}
+    kept = omit(values, *(key for key, text in saved.items() if not text))
+    return kept | {key: text for key, text in saved.items() if isinstance(kept.get(key), str)}
 
 
 def _hashed_names(properties: Mapping[str, str | None], *, is_file: bool) -> dict[str, str]:

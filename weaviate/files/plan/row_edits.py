@@ -67,8 +67,6 @@ class RowEdits:
 
     def edit_rows(self, rows: list[Any]) -> list[Any]:
         """Return the edited rows. An exception in the place of a row stays as it is."""
-        if not self.is_needed:
-            return rows
         return [self.edit_row(row) if row.__class__ is dict else row for row in rows]
 
     def edit_part(self, part: Part) -> Part:
@@ -83,6 +81,8 @@ class RowEdits:
 
     def survey(self, columns: Columns) -> Survey:
         """Return a survey that passes edited values to `columns`."""
+        if not self.is_needed:
+            return Survey(columns, partial(survey_rows, columns=columns))
 
         def survey_of(name: str) -> ColumnSurvey:
             is_edited = self._null is not None or self.has_path_into(name)
@@ -91,7 +91,7 @@ class RowEdits:
         def add_rows(rows: list[Any]) -> bool:
             return survey_rows(self.edit_rows(rows), columns)
 
-        return Survey(survey_of, add_rows if self.is_needed else partial(survey_rows, columns=columns))
+        return Survey(survey_of, add_rows)
 
 
 class _EditingSurvey(ColumnSurvey):

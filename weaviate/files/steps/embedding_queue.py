@@ -259,8 +259,7 @@ def _flattened(vector: list[Any], name: str, read: ReadPart) -> list[Any]:
 
 def _text_of(embed: Embed, read: ReadPart, position: int) -> str | None:
     """Return the text of a row, or None if it is blank. Raises if the row lacks the property or column."""
-    part = read.part
-    item = part.items[position] if part.items else part.original_row(position)
+    item = read.part.given(position)
     text: object
     if callable(embed.text):
         text = embed.text(item)
@@ -272,7 +271,7 @@ def _text_of(embed: Embed, read: ReadPart, position: int) -> str | None:
         text = getattr(typed, found.attribute if found else name)
         text = None if read.destination.plan.edits.is_null(text) else text
     else:
-        row = part.rows[position]
+        row = read.part.rows[position]
         properties = read.destination.reader.properties
         column = text_column(embed, row, properties, read.destination.plan.request.in_python)
         # The converted value is the one that is stored. A column that `columns` leaves out has none.

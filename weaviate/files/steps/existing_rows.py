@@ -19,6 +19,7 @@ from weaviate.data.objects import typed_object
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import ROW_ERRORS, CompactCounter, Note
 from weaviate.files.steps.job_context import Step
+from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
@@ -112,11 +113,15 @@ class SkippedReferences:
         if not self._unfinished:
             return
         destination, uuid = next(iter(self._unfinished))
-        self._job.warn(
+        text = (
             f"Skipped objects of {destination.class_name} lack references that their rows have, such as {uuid}. "
             "Their targets may be missing, or a program may have removed them. If an earlier import ended before it "
             "added them, run the import again without skipping, which replaces the stored objects."
         )
+        if self._job.is_command or self._job.layout.shared is not None:  # nobody sees the warnings of a task of Ray
+            self._job.say(Note(text))
+        else:
+            warn_caller(str(Note(text)))
 
     def _skipped_rows(self, destination: Destination, parts: list[ReadPart], uuids: set[str]) -> dict[str, _Targets]:
         """Return the targets of each skipped row that an import may add late. The last row with a uuid counts."""

@@ -11,19 +11,18 @@ from weaviate._core.uuids import CONTENT
 from weaviate._server.catalog import ClassLookUp
 from weaviate._write.write import Target, model_of
 from weaviate.data.user_models import row_names
-from weaviate.files.import_report import Note
 from weaviate.files.options.import_request import ImportRequest
 from weaviate.files.plan.plan_maker import PlanMaker
 from weaviate.files.steps.destination import Destination, ReadPart
 from weaviate.files.steps.row_origins import RowOrigins
 from weaviate.files.steps.uuid_look_up import UuidLookUp
-from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
+    from weaviate.files.import_report import Note
     from weaviate.files.rows import Layout, RowShard
 
 
@@ -55,7 +54,6 @@ class JobContext:
         self.look_up = UuidLookUp(connection, self.level)
         self.origins = RowOrigins(self.request, is_command=self.is_command)
         self._reported = set[str]()
-        self._warned = set[str]()
 
     def begin(self, main: Destination, *, is_export: bool) -> None:
         """Set the class and tenant that the call names. `is_export` is True if the rows come from an `Export`."""
@@ -107,15 +105,6 @@ class JobContext:
         if note.text not in self._reported:
             self._reported.add(note.text)
             self.report(note)
-
-    def warn(self, message: str | Note) -> None:
-        """Issue a warning once. It becomes a note on the command line, and in the tasks of Ray."""
-        note = Note(message) if isinstance(message, str) else message
-        if self.is_command or self.layout.shared is not None:
-            self.say(note)
-        elif note.text not in self._warned:
-            warn_caller(str(note))
-            self._warned.add(note.text)
 
     def destination_of(self, shard: RowShard | None) -> Destination:
         """Return the destination of a chunk of rows. That is `main`, unless they name their class and tenant.

@@ -226,7 +226,7 @@ class KeySpellings:
         for read in parts:
             for position, (values, uuid, _) in enumerate(read.entries):
                 row = read.part.rows[position]
-                if read.part.items and request.uses_own_uuid(read.part.items[position]):
+                if request.uses_own_uuid(read.part.given(position)):
                     continue  # its own uuid may find an object that its key does not lead to
                 if not (isinstance(values, Exception) or is_blank(given := row.get(self._column))):
                     yield given, values.get(self._property, given), uuid

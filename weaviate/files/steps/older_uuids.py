@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 import orjson
 
-from weaviate._core.definitions import data_type_of, omit, section
+from weaviate._core.definitions import data_type_of, section
 from weaviate._core.objects import ObjectContent, differences
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write.write import Refusal
@@ -16,7 +16,7 @@ from weaviate.connect.flow import concurrently
 from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import ROW_ERRORS, CompactCounter, Note
-from weaviate.files.plan.content_uuids import FormerUuid
+from weaviate.files.plan.content_uuids import FormerUuid, with_saved_cells
 from weaviate.files.steps.uuid_look_up import is_unanswerable
 from weaviate.files.values.cell_formats import ShownCell
 
@@ -206,10 +206,7 @@ def _former_rows(read: ReadPart) -> Iterator[tuple[int, str, JsonObject]]:
             continue
         if key and (key not in cells or cells[key].saved):  # an `id` of its own leads to the row's object
             continue
-        saved = {place: cell.saved for name, cell in cells.items() if (place := places.get(name))}
-        former = omit(values, *(place for place, text in saved.items() if not text))
-        former |= {place: text for place, text in saved.items() if isinstance(former.get(place), str)}
-        yield position, uuid, former
+        yield position, uuid, with_saved_cells(values, cells, places)
 
 
 def _index_key(destination: Destination, values: JsonObject) -> tuple[object, ...]:

@@ -194,8 +194,7 @@ def _apply_rules(target: Target, read: ReadPart) -> Flow[None]:
 
 def _compute_vectors(read: ReadPart, compute: Callable[[Any], Any]) -> None:
     """Call the user's `vector` function, which gets only the rows that are not skipped."""
-    items = read.part.items or read.part.originals or read.part.rows
-    entries = [_with_vector(entry, compute, item) for entry, item in zip(read.entries, items, strict=True)]
+    entries = [_with_vector(entry, compute, read.part.given(position)) for position, entry in enumerate(read.entries)]
     for position, entry in enumerate(entries):
         read.change(position, *entry)
 

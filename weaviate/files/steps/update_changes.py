@@ -196,8 +196,7 @@ class Changes:
         """
         reader = read.destination.reader
         row: JsonObject = read.part.rows[position]
-        computed = self._computed_columns(item, row)
-        unset = self._unset_columns(item, row) - computed
+        computed, unset = self._columns_of_model(item, row)
         places = {name: place for name, place in reader.properties.items() if place and name in row}
         removed = dict.fromkeys(read.removed_properties(position))
         plan = read.destination.plan
@@ -228,19 +227,14 @@ class Changes:
                 left_out += named_vectors(row[column]) if name == ALL_NAMED else [name]
         return left_out
 
-    def _unset_columns(self, item: Any, row: JsonObject) -> set[str]:
-        """Return the columns of an upsert's row whose fields the program has not set on its pydantic model."""
+    def _columns_of_model(self, item: Any, row: JsonObject) -> tuple[set[str], set[str]]:
+        """Return the columns of an upsert's row that a pydantic model has computed, and those of its unset fields."""
         request = self._request
         if not (request.creates and is_pydantic(item)):
-            return set()
-        return row.keys() - self._columns_of(model_properties(item, request.given_class, only_given=True), row)
-
-    def _computed_columns(self, item: Any, row: JsonObject) -> set[str]:
-        """Return the columns of an upsert's row that a pydantic model has computed, if all its fields are set."""
-        request = self._request
-        if not (request.creates and is_pydantic(item)):
-            return set()
-        return self._columns_of(computed_columns(item, request.given_class).values(), row)
+            return set(), set()
+        computed = self._columns_of(computed_columns(item, request.given_class).values(), row)
+        given = self._columns_of(model_properties(item, request.given_class, only_given=True), row)
+        return computed, row.keys() - given - computed
 
     def _takes_computed(self, name: str) -> bool:
         """Return True if the class has a property for a computed field, or if this upsert creates the class."""
