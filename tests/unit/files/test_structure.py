@@ -70,6 +70,12 @@ def test_no_module_changes_the_objects_of_another(modules):
     assert list(foreign_changes(modules)) == []
 
 
+def test_plans_and_sources_do_not_ask_which_job_they_serve(modules):
+    texts = {name: ast.unparse(tree) for name, tree in modules.items() if "/plan/" in name or "/sources/" in name}
+
+    assert [name for name, text in texts.items() if "UPDATE_POLICY" in text or "policy.kind" in text] == []
+
+
 @pytest.mark.parametrize("change", ["read.entries = []", "read.entries[0] = None", "read.entries.append(None)"])
 def test_a_change_from_another_module_is_noticed(change):
     modules = {"weaviate/files/a.py": ast.parse("class Read:\n    entries: list"), "weaviate/b.py": ast.parse(change)}
