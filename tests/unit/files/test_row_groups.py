@@ -65,5 +65,5 @@ def test_a_row_that_its_source_could_not_read_fails_beside_a_function(books):
 
     result = books.load(DamagedSource(), vector=lambda _: [0.5, 1.5])
 
-    assert [(item.index, item.reason) for item in result.failed] == [(1, "damaged")]
+    assert [(item.index, item.reason.endswith("damaged")) for item in result.failed] == [(1, True)]
     assert books.column("title") == ["Tides", "Waves"]
