@@ -21,6 +21,7 @@ from weaviate.files.values.conversions import (
     NO_VALUES,
     NUMBER_TYPES,
     PLACEHOLDER,
+    TEXT_TYPES,
     is_bracketed,
     read_plain_cells,
     read_structure,
@@ -45,11 +46,11 @@ Example: TypeAlias = tuple[int, str]
 """The number of a line, or 0 outside CSV and Excel files, and a cell in it."""
 
 _CODE_COLUMN = re.compile(
-    r"zip|postal|postcode|plz|phone|(?-i:(?<![A-Za-z])mobile|Mobile|(?<![A-Z])MOBILE)|fax|isbn|iban|\bean|sku|barcode"
-    r"|\btel(?![a-z])|telefon|\bssn",
+    r"(?-i:(?<![A-Za-z])|(?<=[a-z])(?=[A-Z])|(?=[A-Z][a-z]))(?:zip(?!p)|(?:tele|cell)?(?:phone|fax)|mobile|iban|sku)"
+    r"|zipcode|postal|postcode|plz|phonenum|isbn|\bean|barcode|\btel(?![a-z])|telefon|\bssn",
     re.IGNORECASE,
 )
-"""Matches the names of columns that hold codes, such as zip or phone. Their digit strings stay text."""
+"""Matches the names of columns that hold codes, such as homePhone, but not Headphones. Their digits stay text."""
 
 _VERSION_COLUMN = re.compile(r"(?<!con)version", re.IGNORECASE)
 """Matches the names of columns in which 3.10 is no number, but not Conversions."""
@@ -150,6 +151,11 @@ class CellSurvey:
     def is_date(self) -> bool:
         """Return True if the column is read as dates, or may be."""
         return self._data_type == "date" or "date" in self._tests
+
+    @property
+    def is_text(self) -> bool:
+        """Return True if the column stores its cells as they are, also those such as "-" and "NA"."""
+        return (self._data_type or self.data_type(min(self._number_marks, default="."))) in TEXT_TYPES
 
     @property
     def placeholder(self) -> Example | None:
