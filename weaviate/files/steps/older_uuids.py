@@ -212,7 +212,7 @@ def _former_rows(read: ReadPart) -> Iterator[tuple[int, str, JsonObject]]:
 def _index_key(destination: Destination, values: JsonObject) -> tuple[object, ...]:
     """Return the values that the server stores as they are: texts and numbers, in the properties of the columns."""
     known = destination.plan.properties
-    places = (place for place in destination.reader.properties.values() if place in known)
+    places = (place for place in destination.reader.properties.values() if place and place in known)
     return tuple(values.get(place) for place in places if data_type_of(known[place]) in {"text", "int", "number"})
 
 
