@@ -69,19 +69,33 @@ def _lost_parts(typed: Model, name: str, stored: Any) -> list[str]:
     return sorted(_parts(stored, is_stored=True) - kept)
 
 
+def _refuse_duplicate(target: Target, write: Write) -> Flow[None]:
+    """Without `uuid=`, a block gives an object a new uuid. That is harmless if the original is gone or elsewhere."""
+    from weaviate.classes.record import knows_uuid, uuid_of
+
+    typed = _typed(write)
+    if write.uuid is not None or not knows_uuid(typed) or typed._origin.tenant != target.tenant:
+        return
+    if (yield from target.read(uuid_of(typed))) is not None:
+        raise Refusal(
+            f"this {type(typed).__name__} comes from the stored object {uuid_of(typed)}, but would be stored again "
+            "under a new uuid. To write it to that object, pass uuid=item.uuid, or use batch.update_objects. "
+            "To store a copy, pass a random uuid"
+        )
+
+
 def _refuse_unread_values(target: Target, write: Write) -> Flow[None]:
     """A whole write lacks the values that the object's module lacks, and those that its query did not select."""
-    if target.kind == "create" or not is_written_back(target, write):  # a copy erases nothing of the original
-        return
     typed = _typed(write)
     kind = type(typed).__name__
+    is_original = target.kind != "create" and is_written_back(target, write)
     if names := typed._undeclared_names():
+        way = "change the object with data_object.update or batch.update_objects" if is_original else "copy a dict"
         raise Refusal(
             f"this {kind} was read with properties that its module lacks, and would be stored without them: "
-            f"{', '.join(names)}. Generate the module again, or change the object with data_object.update or "
-            "batch.update_objects"
+            f"{', '.join(names)}. Generate the module again, or {way}"
         )
-    if typed._complete:
+    if typed._complete or not is_original:  # a query's result is a copy of what the program has selected
         return
     from weaviate.classes.record_writes import selected_parts
 
@@ -187,6 +201,7 @@ def _changes_text(write: Write, stored: JsonObject | None) -> bool:
     return False
 
 
+DUPLICATE = Rule("", {"add"}, marks.READ, _refuse_duplicate)
 UNREAD_VALUES = Rule("erased-values", WHOLE, marks.READ, _refuse_unread_values)
 OWN_VECTORS = Rule("", WHOLE, marks.TYPED, _keep_own_vectors)
 

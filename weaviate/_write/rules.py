@@ -34,6 +34,7 @@ RULES: tuple[Rule, ...] = (
     values.FAR_DATE,
     values.WHOLE_FLOATS,
     vectors.VECTOR_SHAPE,
+    origins.DUPLICATE,
     origins.UNREAD_VALUES,
     origins.PARTIAL_LISTS,
     origins.OWN_VECTORS,

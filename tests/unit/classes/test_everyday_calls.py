@@ -3,6 +3,7 @@
 import asyncio
 import pickle
 import uuid
+from uuid import uuid4
 
 import pytest
 
@@ -151,11 +152,13 @@ def test_names_paths_and_annotations_work_at_run_time():
     assert TypedGet[Article].__args__[0] is AsyncTypedGet[Article].__args__[0] is Article
 
 
-def test_a_batch_warns_before_it_copies_an_object_that_was_read(client):
+def test_a_batch_copies_an_object_that_was_read_only_with_a_new_uuid(client):
     (read,) = client.data_object.iterate(Category)
 
-    with client.batch as batch, pytest.warns(UserWarning, match=r"new object.*data_object\.update"):
-        batch.add_data_object(read)
+    with client.batch as batch:
+        with pytest.raises(ValueError, match=r"stored again under a new uuid.*uuid=item\.uuid.*a random uuid"):
+            batch.add_data_object(read)
+        batch.add_data_object(read, uuid=uuid4())
 
     assert len(client.query.get(Category).do()) == 2
 

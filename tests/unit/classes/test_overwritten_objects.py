@@ -7,7 +7,6 @@ from tests.support.definitions import TWO, stored, typed
 from tests.support.tools import generated_module
 from weaviate.exceptions import BatchError
 from weaviate.util import generate_uuid5
-from weaviate.warnings import WeaviateWarning
 
 TICKET = {"class": "Ticket", "vectorizer": "none", "properties": typed(key="text", longText="text", scan="blob")}
 EMBEDDED = {"class": "Embedded", "vectorizer": "text2vec-openai", "properties": typed(key="text")}
@@ -117,9 +116,13 @@ def test_results_that_lack_only_an_unused_blob_get_new_vectors_without_a_warning
     assert stored(client, "Ticket", "vector")[FIRST] == [0, 1]
 
 
-def test_the_warning_about_a_duplicate_advises_update_objects(client, ticket):
-    with pytest.warns(WeaviateWarning, match="update_objects.*pass a new uuid"), client.batch as batch:
-        batch.add_data_object(ticket)
+def test_an_object_whose_original_is_gone_needs_no_uuid(client, ticket):
+    client.data_object.delete(ticket)
+
+    with client.batch as batch:
+        uuid = batch.add_data_object(ticket)
+
+    assert stored(client, "Ticket")[uuid]["key"] == "first"
 
 
 def test_update_objects_keeps_the_vector_and_the_unselected_properties(client, desk):

@@ -7,7 +7,6 @@ import pytest
 from tests.support.definitions import ONE, TWO, declare, stored, typed
 from tests.support.tools import generated_module
 from weaviate.exceptions import BatchError
-from weaviate.warnings import WeaviateWarning
 
 PAY = {"low": 1, "period": "year"}
 VALUES = {"title": "cook", "memo": "of the north", "pay": PAY}
@@ -53,15 +52,30 @@ COPIES = {
     "replace": lambda client, job: client.data_object.replace(job, tenant="south", upsert=True),
     "upsert": lambda client, job: client.batch.update_objects(type(job), [job], tenant="south", upsert=True),
     "import": lambda client, job: client.batch.import_objects([job], type(job), tenant="south"),
+    "block": lambda client, job: add_in_block(client, job, tenant="south"),
 }
+
+
+def add_in_block(client, job, tenant):
+    with client.batch as batch:
+        batch.add_data_object(job, tenant=tenant)
+
+
+@pytest.mark.parametrize("write", COPIES)
+def test_a_copy_that_would_lack_a_value_is_refused(client, read, write):
+    job = read({"title": "cook", "memo": "of the north"})
+
+    with pytest.raises((ValueError, BatchError), match=r"stored without them: memo.*erased-values"):
+        COPIES[write](client, job)
+
+    assert stored(client, "Job", tenant="south") == {}
 
 
 @pytest.mark.parametrize("write", COPIES)
 def test_another_tenant_gets_no_property_that_the_program_cannot_see(client, read, write):
     job = read({"title": "cook", "memo": "of the north"})
 
-    with pytest.warns(WeaviateWarning, match="stored without them: memo"):
-        COPIES[write](client, job)
+    COPIES[write](client.with_options(accept=["erased-values"]), job)
 
     assert list(stored(client, "Job", tenant="south").values()) == [{"title": "cook"}]
 

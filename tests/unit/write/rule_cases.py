@@ -37,7 +37,7 @@ class Case(NamedTuple):
     Where the rule runs, the write must fail with a text that matches `refusal`, and change nothing. Without a
     `refusal`, and on the rule's other paths, `is_right` must hold for the result. `may_refuse` matches the errors of
     the containers and jobs that check the input themselves, before the rule can correct it. `options` are further
-    keywords of an import, and `earlier_rows` were imported before.
+    keywords of the call, and `earlier_rows` were imported before.
     """
 
     rule: Rule
@@ -104,6 +104,14 @@ CASES = {
     ),
     "an object that is written back": Case(
         origins.OWN_VECTORS, {"count": 1}, is_right=has_own_vector, containers={"read object"}
+    ),
+    "an object that was read, in a block without a uuid": Case(
+        origins.DUPLICATE,
+        {"count": 1},
+        "stored again under a new uuid",
+        containers={"read object"},
+        kinds={"add"},
+        options={"uuid": None}.items(),
     ),
     # The next rules are about what only an import does unasked: it chooses a uuid, or replaces the object of a key.
     "an object that was read, without a key": Case(

@@ -138,9 +138,9 @@ def rows_and_key(data):
     return (data, "id") if is_table else ([data], lambda _: ONE)
 
 
-def in_block(client, name, data, vector):
+def in_block(client, name, data, vector, uuid=ONE):
     with client.batch(batch_size=10, raise_on_error=True) as batch:
-        batch.add_data_object(data, name, ONE, vector)
+        batch.add_data_object(data, name, uuid, vector)
 
 
 def by_import(client, name, data, vector, **options):

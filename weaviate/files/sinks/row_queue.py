@@ -18,7 +18,6 @@ from weaviate.batch.payloads import item_of
 from weaviate.batch.results import FailedItem
 from weaviate.batch.senders import Sender
 from weaviate.data.late_references import Linked, Unlinked, is_batch_enough, link_before_batch
-from weaviate.data.object_origin import Sent, warn_of_undeclared_values
 from weaviate.data.vector_shapes import check_vector_shapes
 from weaviate.files.import_report import ROW_ERRORS
 
@@ -28,6 +27,7 @@ if TYPE_CHECKING:
     from weaviate.batch.engine import Engine
     from weaviate.batch.item_encoding import Form
     from weaviate.connect.flow import Flow
+    from weaviate.data.object_origin import Sent
     from weaviate.files.options.import_request import ImportRequest
     from weaviate.types import JsonObject
 
@@ -131,12 +131,9 @@ class RowQueue:
     def put(self, writes: Writes, refuse: Callable[[int, Exception], FailedItem]) -> None:
         """Encode and queue objects. `refuse` returns the failure for the position of one that can't be sent."""
         tenant = writes.request.tenant
-        typed = [position for position, item in enumerate(writes.given) if item.__class__ is not dict]
-        for position in typed:  # first, so that no object counts as taken if the warning is raised
-            if not isinstance(writes.entries[position][0], Exception):
-                warn_of_undeclared_values(writes.given[position], (tenant, writes.entries[position][1]))
         if writes.is_unchanged:
             self.accepted += len(writes.entries)
+            typed = [position for position, item in enumerate(writes.given) if item.__class__ is not dict]
             for position in typed:
                 if sent := writes.sent_at(position):
                     sent.mark_stored(writes.entries[position][1], tenant, None)
