@@ -69,16 +69,16 @@ def test_a_result_without_its_key_is_found_in_another_tenant_by_its_uuid(client,
     assert prices(client, model) == [[1], [2], []]
 
 
-def test_an_upsert_warns_of_left_out_values_only_if_its_object_exists(client, model, plan):
+def test_an_upsert_refuses_to_leave_out_values_only_if_its_object_exists(client, model, plan):
     patch = model(uuid=plan.uuid, code="new")
     client.batch.update_objects(model, [patch], upsert=True, tenant="south")
     patch.price = 2
 
     client.batch.update_objects(model, [patch], upsert=True, tenant="west")
-    with pytest.warns(UserWarning, match=r"leaves out \w+\.code\. .* copy\.copy"):
+    with pytest.raises(BatchError, match=r"would leave out \w+\.code: .* copy\.copy"):
         client.batch.update_objects(model, [patch], upsert=True, tenant="north")
 
-    assert prices(client, model) == [[2], [None], [2]]
+    assert prices(client, model) == [[1], [None], [2]]
 
 
 def test_the_same_objects_seed_the_clients_of_several_tenants(client, model):
@@ -102,17 +102,18 @@ def test_a_skipped_object_that_was_read_still_stands_for_its_original(client, mo
     assert prices(client, model) == [[2], [5], []]
 
 
-def test_a_call_that_misses_the_original_of_a_copy_warns(client, model, plan):
+def test_a_call_that_would_miss_the_original_of_a_copy_is_refused(client, model, plan):
     client.data_object.create(plan, tenant="south")
     plan.price = 2
-    warning = "came from the tenant 'north', but it was written to 'south'"
+    refusal = "came from the tenant 'north', but it was written to 'south'"
 
-    with pytest.warns(UserWarning, match=warning):
+    with pytest.raises(BatchError, match=refusal):
         client.batch.update_objects(model, [plan])
-    with pytest.warns(UserWarning, match=warning):
-        client.data_object.update(plan)
-    with pytest.warns(UserWarning, match=warning):
-        assert not client.data_object.exists(plan, tenant="north")
+    with pytest.raises(ValueError, match=refusal):
+        client.data_object.delete(plan)
+    with pytest.raises(ValueError, match=refusal):
+        client.data_object.exists(plan, tenant="north")
+    client.data_object.update(plan, tenant="south")
 
     assert client.data_object.exists(plan, tenant="south")
     assert prices(client, model) == [[1], [2], []]

@@ -37,11 +37,11 @@ def test_an_object_remembers_its_first_tenant_until_it_returns_there(client, pla
     for tenant in "south", "west":
         client.data_object.create(plan, uuid=ONE, tenant=tenant)
 
-    with pytest.warns(UserWarning, match="This Plan came from the tenant 'north', but it was written to 'west'"):
+    with pytest.raises(ValueError, match="this Plan came from the tenant 'north', but it was written to 'west'"):
         client.data_object.exists(plan)
     client.data_object.replace(plan, tenant="north")
 
-    assert client.data_object.exists(plan)  # without a warning
+    assert client.data_object.exists(plan)
 
 
 @pytest.mark.parametrize("write", ["update", "replace"])
@@ -51,7 +51,7 @@ def test_a_uuid_that_the_program_sets_leads_back_to_the_first_tenant(client, pla
     plan.uuid = ONE
     plan.price = 2
 
-    getattr(client.data_object, write)(plan, tenant="north")  # without a warning
+    getattr(client.data_object, write)(plan, tenant="north")
 
     assert stored(client, "Plan", tenant="north") == {ONE: {"code": "basic", "price": 2}}
 
@@ -61,7 +61,7 @@ def test_an_object_whose_uuid_was_removed_has_no_original(client, plan):
 
     client.data_object.create(plan, tenant="south")
 
-    assert client.data_object.exists(plan)  # without a warning
+    assert client.data_object.exists(plan)
 
 
 def test_a_target_without_tenants_has_no_original_in_the_tenant_of_its_source(client, tmp_path):

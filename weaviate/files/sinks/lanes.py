@@ -106,7 +106,6 @@ class Lanes:
         self.is_stopped = False
         self.failed: list[FailedItem] = []
         self.updated = self.created = 0
-        self.suspect_upsert: Change | None = None  # it has found its object, and has a warning for that case
         # With expiring objects, each turn costs a query. Short turns are worth that only for the vectors of `Embed`.
         self.needs_long_turns = False
         self._connection = patches.connection
@@ -294,8 +293,6 @@ class Lanes:
                 self.created += outcome
                 self.updated += not outcome
                 self._outages = 0
-                if self._arguments.upsert and not outcome and change.patch and change.patch.left_out:
-                    self.suspect_upsert = change
                 continue
             self._fail(change, change.whole_body, outcome)
             self._outages = 0 if outage_of(outcome.error) is None else self._outages + 1

@@ -95,10 +95,10 @@ class Change(NamedTuple):
         """Return True if the error of an upsert says that one of `queued_targets` does not exist."""
         return any(is_target_missing(str(error), uuid) for uuid in self.queued_targets)
 
-    def warn_of_patch(self) -> None:
-        """Issue the warnings that apply only if the object exists."""
+    def refuse_incomplete_patch(self) -> None:
+        """Raise `ValueError` if an existing object would get less than the program has set."""
         if self.typed and self.patch:
-            self.patch.warn(self.typed)
+            self.patch.refuse(self.typed)
 
 
 @dataclass(frozen=True, slots=True)
@@ -153,13 +153,18 @@ class Patches:
         """Return the change for the first of its `own_uuids` that may have an object, or else the change as it is."""
         for uuid in change.own_uuids:
             body = change.body | {"id": uuid}
-            response = yield self._head(body)
-            if not self._is_missing(body, response):
-                if response.status_code >= 429:  # the patch reports other errors, and needs no permission to read
-                    expect(response, f"Update object {uuid}", *EXISTS)
+            if (yield from self._may_exist(body)):
                 return change._replace(body=body)
-            yield from self._check_missing(body, response)
         return change
+
+    def _may_exist(self, body: JsonObject) -> Flow[bool]:
+        response = yield self._head(body)
+        if self._is_missing(body, response):
+            yield from self._check_missing(body, response)
+            return False
+        if response.status_code >= 429:  # the patch reports other errors, and needs no permission to read
+            expect(response, f"Update object {body['id']}", *EXISTS)
+        return True
 
     def _head(self, body: JsonObject) -> Operation[Any]:
         return operations.objects_class_head.build(
@@ -216,11 +221,14 @@ class Patches:
         yield from self._checked("filter patch", omit(change.body, "id"), change)
 
     def _patch(self, change: Change, stored_placeholders: JsonObject) -> Flow[None]:
+        change.refuse_incomplete_patch()
         apis = self.connection.apis
         return self.vectors.patch(apis, change.body, change.references, self.level, change.sent, stored_placeholders)
 
     def _patch_if_found(self, change: Change, stored_placeholders: JsonObject) -> Flow[bool]:
         """Patch an object. Return False if it is missing, and an upsert should create it."""
+        if change.patch and change.patch.left_out and not (yield from self._may_exist(change.body)):
+            return False  # the patch would be refused, but a new object gets all values
         try:
             yield from self._patch(change, stored_placeholders)
         except UnexpectedStatusCodeException as error:
@@ -250,6 +258,7 @@ class Patches:
             if is_missing:
                 action += ", which does not exist"
             expect(response, action, *EXISTS)
+            change.refuse_incomplete_patch()
         return is_missing
 
     def _check_missing(self, body: JsonObject, response: HasStatusAndBody) -> Flow[None]:

@@ -154,10 +154,12 @@ class Changes:
 
     def _of_typed(self, number: int, sent: object_origin.Sent, uuid: str, vector: Any, tenant: str | None) -> Change:
         """Return the change for a typed object. `uuid` comes from its key, and is "" without one."""
-        from weaviate.classes.record_writes import uuids_to_try
+        from weaviate.classes.record_writes import refuse_if_moved, uuids_to_try
 
         request = self._request
         typed = sent.model
+        if request.tenant is None or request.uuid is None:
+            refuse_if_moved(typed, request.tenant)
         *own_uuids, uuid = uuids_to_try(typed, tenant, uuid) if request.uses_own_uuid(typed) else [uuid]
         body, patch = objects.typed_update_body(typed, request.class_name, uuid, _plain_vector(vector), tenant)
         if not request.creates:  # an upsert may create the whole object, which only its response shows
@@ -180,12 +182,6 @@ class Changes:
     def warn(self, change: Change) -> None:
         """Warn before a change is sent, if its result is probably not what the program means."""
         self.vectors.warn(change.body, self._connection.apis.release)
-        if typed := change.typed:
-            from weaviate.classes.record_writes import warn_if_moved
-
-            tenant = self._request.tenant
-            if tenant is None or self._request.uuid is None:
-                warn_if_moved(typed, tenant)
 
     def _patch_values(
         self, read: ReadPart, position: int, item: Any, creation: JsonObject
