@@ -227,9 +227,9 @@ def test_errors_of_the_server(read, response, error):
         read(client.data_object)
 
 
-def test_an_unknown_key_of_a_sort_warns_if_it_may_be_meant_as_the_order():
+def test_an_unknown_key_of_a_sort_is_refused_if_it_may_be_meant_as_the_order():
     client, _ = client_of(httpx.Response(200, json=PAGE))
 
     client.data_object.get(sort={"properties": "a", "order_asc": False, "label": "Highest first"})
-    with pytest.warns(UserWarning, match="'order' of sort is ignored"):
+    with pytest.raises(ValueError, match="sort has no key 'order'"):
         client.data_object.get(sort={"properties": "a", "order": "desc"})
