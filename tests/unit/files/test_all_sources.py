@@ -279,6 +279,17 @@ def test_a_user_who_may_only_write(caplog):
     assert "the server chooses the data types" in caplog.text
 
 
+def test_a_user_who_may_only_write_is_told_if_a_row_may_have_another_uuid(caplog):
+    def respond(request, send):
+        is_allowed = "/schema" not in request.target and request.method != "HEAD"
+        return send(request) if is_allowed else Response(403, {}, b"")
+
+    with client_behind(respond) as client:
+        client.batch.import_objects([{"pages": 1.0}], "Book", uuid="content", if_exists="replace")  # once perhaps 1
+
+    assert "may be stored again" in caplog.text
+
+
 @pytest.mark.parametrize("form", ["dicts", "pandas", "polars", "parquet"])
 def test_late_rows_of_a_long_table_are_read_like_the_first(books, form):
     keys = [str(UUID(int=0xA00 + number)) for number in range(450)]
