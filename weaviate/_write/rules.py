@@ -45,6 +45,7 @@ RULES: tuple[Rule, ...] = (
     vectors.DEAD_VECTOR,
     vectors.KEPT_TEXT,
     vectors.EMPTIED_VECTOR,
+    vectors.KEPT_VALUE,
     vectors.KEPT_EMBEDDING,
     classes.DECLARED_CLASS,
 )

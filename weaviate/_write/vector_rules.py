@@ -17,7 +17,7 @@ The server compares the old and the new texts to decide whether it embeds an obj
 A bulk update empties a text before removing it, and sends the stored vectors with the patch. A single update refuses
 to remove a text, and `own_vectors` keeps its vectors. Both refuse to leave nothing to embed. The last two bugs have no
 workaround in a patch: it would have to write values that the caller did not give, and could undo another writer's
-change.
+change. So an update that is sure to leave a former value in a vector is refused.
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/merge.go#L247
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modules/compare.go#L113
 https://github.com/weaviate/weaviate/pull/11789
@@ -60,6 +60,9 @@ _FIRST_THAT_COMPARES_SOURCES = (1, 40, 1)
 
 _FIRST_THAT_MAY_COMPARE_SOURCES = (1, 37)
 """That fix was made for 1.37, so patches of 1.37 to 1.39 may have it. The first of them are unknown."""
+
+_FIRST_THAT_EMBEDS_NUMBERS = (1, 37)
+"""1.30 embeds only texts, also if a vector lists other sources. The first release that embeds them is unknown."""
 
 _LAST_THAT_EMBEDS_EMPTY_TEXTS = (1, 30)
 """1.37 asks no provider for an empty text. The first release that does so is unknown."""
@@ -259,6 +262,14 @@ class VectorRules:
                 if is_unseen and not self._is_text(name, value) and self._is_source(name, value, vector):
                     ignored.append(name)
         return ignored
+
+    def stale_sources(self, body: JsonObject, release: tuple[int, ...]) -> list[str]:
+        """Return the `ignored_sources` of which it is sure that this release embeds them, and misses their change."""
+        if release < _FIRST_THAT_EMBEDS_NUMBERS:
+            return []
+        may_see_changes = may_have_unknown_fixes(release)
+        ignored = self.ignored_sources(body, release)
+        return [name for name in ignored if body["properties"][name] is None or not may_see_changes]
 
     def _is_embedded_anyway(
         self, vector: str, body: JsonObject, release: tuple[int, ...], *, changes_text: bool

@@ -102,11 +102,9 @@ def _refuse_kept_text(target: Target, write: Write) -> Flow[None]:
     for name, value in body["properties"].items():
         removes = value is None and (stored is UNREADABLE or texts.get(name))
         if removes and rules.keeps_removed_text(body | {"properties": {name: None}}):
-            can_read_class = bool((yield from target.look_up()).definition)  # which `update_objects` depends on
-            call = "batch.update_objects" if can_read_class else "data_object.replace"
             raise Refusal(
                 f"Weaviate would remove {target.class_name}.{name} but keep it in the vector, so searches would still "
-                f"find the object by it. Use {call}, which takes it out, or pass vector="
+                f"find the object by it. {(yield from _way_to_remove(target))}, or pass vector="
             )
 
 
@@ -120,7 +118,7 @@ def _refuse_emptied_vector(target: Target, write: Write) -> Flow[None]:
         if name in vectors_of((yield from target.stored(write)) or {}):
             raise Refusal(
                 f"Weaviate would delete the vector {name} of {target.class_name} but leave it in the index, where it "
-                f"spoils searches. {(yield from _way_to_empty(target))}"
+                f"spoils searches. {(yield from _way_to_remove(target))}"
             )
     release = target.connection.apis.release
     if not rules.textless_vectors(body, {}, release):
@@ -130,17 +128,40 @@ def _refuse_emptied_vector(target: Target, write: Write) -> Flow[None]:
     if kept := outdated & rules.textless_vectors(body, stored, release):
         raise Refusal(
             f"this update leaves {vector_title(min(kept))} of {target.class_name} without a text, but searches would "
-            f"still find the object by its old one. {(yield from _way_to_empty(target))}"
+            f"still find the object by its old one. {(yield from _way_to_remove(target))}"
         )
 
 
-def _way_to_empty(target: Target) -> Flow[str]:
+def _way_to_remove(target: Target) -> Flow[str]:
     can_read_class = bool((yield from target.look_up()).definition)  # which `update_objects` depends on
-    return "Set its texts to None with batch.update_objects" if can_read_class else "Use data_object.replace"
+    return "Set the text to None with batch.update_objects" if can_read_class else "Use data_object.replace"
+
+
+def _refuse_kept_value(target: Target, write: Write) -> Flow[None]:
+    """The server compares only texts, so a vector keeps the former value of a source such as a number."""
+    if target.kind == "patch" and not write.marks & (marks.TYPED | marks.NONE):
+        return  # the update of a dict's number stays one request
+    patch = yield from computed_patch(target, write.values, write.vectors)
+    if patch is None:
+        return
+    rules, body = patch
+    release = target.connection.apis.release
+    for name in rules.stale_sources(body, release):
+        stored = yield from target.stored(write)
+        value = body["properties"][name]
+        if stored is None or (value is not None and rules.embeds_again(body, stored, release)):
+            continue
+        outdated = rules.outdated({name: value}, stored) & rules.left_to_server(body)
+        if stored is UNREADABLE or outdated & vectors_of(stored).keys():
+            raise Refusal(
+                f"Weaviate would keep the former value of {target.class_name}.{name} in the vector, because it is no "
+                "text. Delete the object and create it again, or pass vector="
+            )
 
 
 KEPT_TEXT = Rule("stale-vector", {"patch"}, marks.NONE, _refuse_kept_text)
 EMPTIED_VECTOR = Rule("stale-vector", PATCHES, marks.BLANK | marks.EMPTY, _refuse_emptied_vector)
+KEPT_VALUE = Rule("stale-vector", PATCHES, marks.ALWAYS, _refuse_kept_value)
 
 
 def _refuse_kept_embedding(target: Target, write: Write) -> Flow[None]:

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 import weaviate
 from tests.support.definitions import ONE
-from tests.unit.write.write_paths import CONTAINERS, ITEM, OBJECTS, OWN, TABLES, TYPED, embed
+from tests.unit.write.write_paths import CONTAINERS, ITEM, OBJECTS, OWN, TABLES, TYPED, computed_from, embed
 from weaviate._core.definitions import properties_by_name, without_properties
 from weaviate._write import classes, exported_vectors, imported_rows, names, origins, values, vectors
 from weaviate._write.write import ALL, PATCHES, Rule
@@ -164,6 +164,13 @@ CASES = {
     ),
     "the last text of a vector becomes empty": Case(
         vectors.EMPTIED_VECTOR, {"title": "waves", "note": ""}, "leave it in the index"
+    ),
+    "a number that a vectorizer embeds": Case(
+        vectors.KEPT_VALUE,
+        {"count": 1},
+        "keep the former value of Item.count",
+        containers=USUAL & TYPED,
+        definition=ITEM | {"vectorConfig": ITEM["vectorConfig"] | {"body": computed_from("note", "count")}},
     ),
     "None for the text of an Embed": Case(
         vectors.KEPT_EMBEDDING,

@@ -21,8 +21,8 @@ LINES = [{"label": "tea", "remark": "urgent"}]
 BEFORE = {"title": "tides", "note": "salary", "lines": LINES}
 
 
-def computed_from(source):
-    settings = {"properties": [source], "vectorizeClassName": False}
+def computed_from(*sources):
+    settings = {"properties": [*sources], "vectorizeClassName": False}
     return {"vectorizer": {MODULE: settings}, "vectorIndexType": "hnsw"}
 
 
