@@ -46,14 +46,15 @@ def vectors(client, tenant):
     return [item.get("vector") for item in client.data_object.iterate("Note", tenant=tenant, include=["vector"])]
 
 
-def test_the_advised_copy_for_another_tenant_has_the_vector(client, url, library):
-    names = {}
+def test_the_advised_copy_for_another_tenant_has_the_vector(client, library):
+    client.schema.add_class_tenants("Note", ["anna", "ben"])
+    client.data_object.create(library.Note(text="Buy bread"), vector=[0.5, 1.5], tenant="anna")
+    [note] = client.data_object.iterate(library.Note, tenant="anna", include=["vector"])
 
-    exec(example("reference/object-rules.md", "copy.copy(note)").replace("http://localhost:8080", url), names)
+    client.batch.import_objects([copy.copy(note)], library.Note, tenant="ben")
 
     assert vectors(client, "anna") == vectors(client, "ben") == [[0.5, 1.5]]
-    with names["client"] as of_page:
-        of_page.data_object.delete(names["note"])
+    client.data_object.delete(note)
     assert (vectors(client, "anna"), vectors(client, "ben")) == ([], [[0.5, 1.5]])
 
 
