@@ -89,8 +89,7 @@ def test_an_update_of_rows_does_not_repeat_it_either(client, folder, upsert):
     change_quota(folder)
     client.batch.update_objects(Folder, [folder])
 
-    names = r"leaves? out Folder\.quota, Folder\.readers"
-    with pytest.warns(UserWarning, match=names) if upsert else pytest.raises(BatchError, match=names):
+    with pytest.raises(BatchError, match=r"leave out Folder\.quota, Folder\.readers"):
         client.batch.update_objects(Folder, [folder], upsert=upsert, tenant="south")
 
     assert values_at(client, "north")["readers"] == ["user 0", "support"]

@@ -279,13 +279,14 @@ def test_a_user_who_may_only_write(caplog):
     assert "the server chooses the data types" in caplog.text
 
 
-def test_a_user_who_may_only_write_is_told_if_a_row_may_have_another_uuid(caplog):
+def test_a_user_who_may_not_read_objects_is_told_if_a_row_may_have_another_uuid(caplog):
     def respond(request, send):
-        is_allowed = "/schema" not in request.target and request.method != "HEAD"
-        return send(request) if is_allowed else Response(403, {}, b"")
+        is_read = request.target.startswith("/v1/objects") and request.method in {"GET", "HEAD"}
+        return Response(403, {}, b"") if is_read else send(request)
 
     with client_behind(respond) as client:
-        client.batch.import_objects([{"pages": 1.0}], "Book", uuid="content", if_exists="replace")  # once perhaps 1
+        client.schema.create_class({"class": "Book", "properties": [{"name": "pages", "dataType": ["number"]}]})
+        client.batch.import_objects([{"pages": 1}], "Book", uuid="content", if_exists="replace")  # 1.0 has another
 
     assert "may be stored again" in caplog.text
 
