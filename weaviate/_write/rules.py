@@ -34,6 +34,7 @@ RULES: tuple[Rule, ...] = (
     values.FAR_DATE,
     values.WHOLE_FLOATS,
     vectors.VECTOR_SHAPE,
+    origins.DUPLICATE,
     origins.UNREAD_VALUES,
     origins.PARTIAL_LISTS,
     origins.OWN_VECTORS,
@@ -44,6 +45,7 @@ RULES: tuple[Rule, ...] = (
     vectors.DEAD_VECTOR,
     vectors.KEPT_TEXT,
     vectors.EMPTIED_VECTOR,
+    vectors.KEPT_VALUE,
     vectors.KEPT_EMBEDDING,
     classes.DECLARED_CLASS,
 )

@@ -294,6 +294,18 @@ def test_a_user_who_may_only_write(caplog):
     assert "the server chooses the data types" in caplog.text
 
 
+def test_a_user_who_may_not_read_objects_is_told_if_a_row_may_have_another_uuid(caplog):
+    def respond(request, send):
+        is_read = request.target.startswith("/v1/objects") and request.method in {"GET", "HEAD"}
+        return Response(403, {}, b"") if is_read else send(request)
+
+    with client_behind(respond) as client:
+        client.schema.create_class({"class": "Book", "properties": [{"name": "pages", "dataType": ["number"]}]})
+        client.batch.import_objects([{"pages": 1}], "Book", uuid="content", if_exists="replace")  # 1.0 has another
+
+    assert "may be stored again" in caplog.text
+
+
 @pytest.mark.parametrize("form", ["dicts", "pandas", "polars", "parquet"])
 def test_late_rows_of_a_long_table_are_read_like_the_first(books, form):
     keys = [str(UUID(int=0xA00 + number)) for number in range(450)]

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 import weaviate
 from tests.support.definitions import ONE
-from tests.unit.write.write_paths import CONTAINERS, ITEM, OBJECTS, OWN, TABLES, TYPED, embed
+from tests.unit.write.write_paths import CONTAINERS, ITEM, OBJECTS, OWN, TABLES, TYPED, computed_from, embed
 from weaviate._core.definitions import properties_by_name, without_properties
 from weaviate._write import classes, exported_vectors, imported_rows, names, origins, values, vectors
 from weaviate._write.write import ALL, PATCHES, Rule
@@ -37,7 +37,7 @@ class Case(NamedTuple):
     Where the rule runs, the write must fail with a text that matches `refusal`, and change nothing. Without a
     `refusal`, and on the rule's other paths, `is_right` must hold for the result. `may_refuse` matches the errors of
     the containers and jobs that check the input themselves, before the rule can correct it. `options` are further
-    keywords of an import, and `earlier_rows` were imported before.
+    keywords of the call, and `earlier_rows` were imported before.
     """
 
     rule: Rule
@@ -105,6 +105,14 @@ CASES = {
     "an object that is written back": Case(
         origins.OWN_VECTORS, {"count": 1}, is_right=has_own_vector, containers={"read object"}
     ),
+    "an object that was read, in a block without a uuid": Case(
+        origins.DUPLICATE,
+        {"count": 1},
+        "stored again under a new uuid",
+        containers={"read object"},
+        kinds={"add"},
+        options={"uuid": None}.items(),
+    ),
     # The next rules are about what only an import does unasked: it chooses a uuid, or replaces the object of a key.
     "an object that was read, without a key": Case(
         imported_rows.SECOND_COPY,
@@ -156,6 +164,13 @@ CASES = {
     ),
     "the last text of a vector becomes empty": Case(
         vectors.EMPTIED_VECTOR, {"title": "waves", "note": ""}, "leave it in the index"
+    ),
+    "a number that a vectorizer embeds": Case(
+        vectors.KEPT_VALUE,
+        {"count": 1},
+        "keep the former value of Item.count",
+        containers=USUAL & TYPED,
+        definition=ITEM | {"vectorConfig": ITEM["vectorConfig"] | {"body": computed_from("note", "count")}},
     ),
     "None for the text of an Embed": Case(
         vectors.KEPT_EMBEDDING,
