@@ -32,7 +32,6 @@ from weaviate.gql.argument_checker import (
 )
 from weaviate.gql.where import METADATA, where_node
 from weaviate.types import AnyDict, is_list_or_tuple, is_mapping
-from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from graphql.language import ValueNode
@@ -144,6 +143,12 @@ _DURATION = re.compile(r"\d+(\.\d+)?d|\+?((\d+\.?\d*|\.\d+)(h|m|s|ms|us|\u00b5s|
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/boost_scorer.go#L619-L648
 """
 
+_WHOLE_VALUES = (
+    "a boost compares only the whole value of a property that is no list. Compare such a property with ==, != or a "
+    "range."
+)
+_UNITS = 'Give a number above 0 and one of the units d, h, m, s and ms: "28d".'
+
 
 def ranking_node(name: str, content: Any, connection: object = None) -> ValueNode:
     """Check the dict of a "boost" or "mmr" argument and return its AST node.
@@ -160,17 +165,17 @@ def ranking_node(name: str, content: Any, connection: object = None) -> ValueNod
     for index, condition in enumerate(conditions):
         if not is_mapping(condition):
             continue
-        _warn_of_filter(condition.get("filter"), f"{name}.conditions[{index}].filter")
-        _warn_of_zero_decay(condition, f"{name}.conditions[{index}]")
+        _check_filter(condition.get("filter"), f"{name}.conditions[{index}].filter")
+        _check_zero_decay(condition, f"{name}.conditions[{index}]")
         if is_mapping(decay := condition.get("timeDecay")):
             path = f"{name}.conditions[{index}].timeDecay"
-            _warn_of_durations(decay, path)
-            _warn_of_origin(decay.get("origin"), path)
+            _check_durations(decay, path)
+            _check_origin(decay.get("origin"), path)
     return node
 
 
-def _warn_of_filter(content: Any, path: str) -> None:
-    """Warn about each part of a boost's filter that needs an index. The server compares only whole property values.
+def _check_filter(content: Any, path: str) -> None:
+    """Refuse each part of a boost's filter that needs an index. The server compares only whole property values.
 
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/boost_scorer.go#L352
     """
@@ -178,13 +183,13 @@ def _warn_of_filter(content: Any, path: str) -> None:
     if not is_mapping(where):
         return
     for operand in where.get("operands") or ():
-        _warn_of_filter(operand, path)
+        _check_filter(operand, path)
     steps = where.get("path") or ""
     name = steps if isinstance(steps, str) else ".".join(steps)
     if not _is_own_property(name):
-        Warnings.boost_filter_ignored(path, name)
-    elif isinstance(where.get("valueText"), Words):
-        Warnings.boost_filter_ignored(path, f"the words of {name}")
+        raise QueryValueError(f"{path} can't match by {name}: {_WHOLE_VALUES}")
+    if isinstance(where.get("valueText"), Words):
+        raise QueryValueError(f"{path} can't match by the words of {name}: {_WHOLE_VALUES}")
 
 
 def _is_own_property(name: str) -> bool:
@@ -192,28 +197,31 @@ def _is_own_property(name: str) -> bool:
     return not (name in METADATA or name.startswith("len(") or "." in name)
 
 
-def _warn_of_zero_decay(condition: Mapping[str, Any], path: str) -> None:
-    """Warn if a condition has `decay=0`, which the server takes for its default."""
+def _check_zero_decay(condition: Mapping[str, Any], path: str) -> None:
+    """Refuse `decay=0`, which the server takes for its default."""
     for kind in ("numericDecay", "timeDecay"):
         function = condition.get(kind)
         if is_mapping(function) and function.get("decay") == 0:
-            Warnings.zero_decay_ignored(f"{path}.{kind}.decay")
+            raise QueryValueError(f"{path}.{kind}.decay is 0, which the server reads as 0.5: give a small number.")
 
 
-def _warn_of_durations(decay: Mapping[str, Any], path: str) -> None:
-    """Warn if the server would drop the scale or the offset of a time decay, which it does without an error."""
+def _check_durations(decay: Mapping[str, Any], path: str) -> None:
+    """Refuse a scale or an offset of a time decay that the server would drop without an error."""
     scale = _duration_text(decay.get("scale"))
     if scale and not (_DURATION.fullmatch(str(scale)) and re.search("[1-9]", str(scale))):
-        Warnings.duration_ignored(f"{path}.scale", scale, "this condition")
+        raise QueryValueError(f"{path}.scale is {scale!r:.80}, so the server would ignore this condition. {_UNITS}")
     offset = _duration_text(decay.get("offset"))
     if offset and offset != "0" and not _DURATION.fullmatch(str(offset)):
-        Warnings.duration_ignored(f"{path}.offset", offset, "the offset")
+        raise QueryValueError(f"{path}.offset is {offset!r:.80}, so the server would ignore the offset. {_UNITS}")
 
 
-def _warn_of_origin(origin: object, path: str) -> None:
-    """Warn if the server would drop a time decay because of its origin, which it does without an error."""
+def _check_origin(origin: object, path: str) -> None:
+    """Refuse an origin for which the server would drop a time decay without an error."""
     if isinstance(origin, str) and origin not in {"", "now"} and decay_origin(origin) is None:
-        Warnings.origin_ignored(f"{path}.origin", origin)
+        raise QueryValueError(
+            f"{path}.origin is {origin!r:.80}, so the server would ignore this condition. Give a datetime with a time "
+            'zone, or a text such as "now", "2024-01-31" or "2024-01-31T12:00:00Z".'
+        )
 
 
 def _duration_text(value: Any) -> Any:

@@ -6,7 +6,6 @@ import pytest
 
 from tests.support.definitions import prop
 from tests.support.expiring_classes import typed
-from weaviate.warnings import WeaviateWarning
 
 UUIDS = [UUID(f"abcdef0{page}-1111-4111-8111-00000000000a") for page in range(3)]
 SPELLINGS = [
@@ -71,10 +70,8 @@ def test_a_filter_keeps_the_given_spelling_because_another_program_may_have_stor
 
 
 @pytest.mark.since("1.38")
-def test_a_boost_warns_of_the_filter_but_does_not_fail(client, chunk):
+def test_a_boost_refuses_the_filter_by_its_own_name(client, chunk):
     boost = {"conditions": [{"filter": chunk.uuid == DIGESTS[2]}], "weight": 0.9}
 
-    with pytest.warns(WeaviateWarning, match="can't match by id"):
-        hits = client.query.get(chunk).with_near_vector({"vector": [1, 0]}).with_boost(boost).do()
-
-    assert [each.page for each in hits] == [0, 1, 2]
+    with pytest.raises(ValueError, match="can't match by id"):
+        client.query.get(chunk).with_near_vector({"vector": [1, 0]}).with_boost(boost)

@@ -25,21 +25,14 @@ RESHAPING = ["with_autocut", "with_boost", "with_group_by", "with_mmr"]
 
 
 def has_ignored_clause(draft):
-    """Return True for a second search, and for autocut or groups without a search."""
-    return len(draft.searches) > 1 or (not draft.searches and draft.has("with_autocut", "with_group_by"))
-
-
-def required_warning(draft):
-    """Return words of the warning that a query must give because a clause has no effect, or None."""
+    """Return True for a second search, a boost that can match nothing, and autocut or groups without a search."""
     if draft.boost_filter and draft.boost_filter.needs_index:
-        return "a boost compares only the whole value"
-    return None
+        return True
+    return len(draft.searches) > 1 or (not draft.searches and draft.has("with_autocut", "with_group_by"))
 
 
 def announced_faults(draft):
     """Yield words of the warnings about bugs of the server. A query that gives one may have a wrong result."""
-    if draft.max_distance and draft.has("with_boost"):
-        yield "only after the boost has chosen the page"
     if draft.shelf.name == "ShardedOffer" and draft.object_limit:
         yield "applies the object limit to each shard"
 
@@ -64,6 +57,13 @@ def allowed_errors(draft):
         yield "groups other objects for each page"
     if draft.has_grouped_task and draft.max_distance and draft.has("with_boost", "with_mmr", "with_sort"):
         yield "runs a grouped task before it applies the distance"
+    if draft.boost_filter and draft.boost_filter.needs_index:
+        yield "a boost compares only the whole value"
+    depends_on_limit = draft.has(
+        "with_autocut", "with_generate", "with_group_by", "with_mmr", "with_rerank", "with_sort"
+    )
+    if draft.max_distance and draft.has("with_boost") and (depends_on_limit or not draft.limit) and not draft.depth:
+        yield "only after the boost has chosen the page"
     if draft.cursor and not is_plain_cursor(draft):
         yield "after"
     if draft.sort_keys and draft.has("with_bm25", "with_hybrid", "with_boost", "with_group_by", "with_mmr"):

@@ -97,11 +97,8 @@ class Trial:
         return "right"
 
     def stop_if_announced(self):
-        """Check that the call has warned if it must. After such a warning, the result is not checked."""
+        """Check that the call was refused if it must be. After a warning about a bug, the result is not checked."""
         assert not rules.has_ignored_clause(self.draft), "a clause without an effect was not refused"
-        if words := rules.required_warning(self.draft):
-            assert self.has_warned(words), f"no warning says {words!r}"
-            raise AnnouncedError
         if any(self.has_warned(words) for words in rules.announced_faults(self.draft)):
             raise AnnouncedError
 

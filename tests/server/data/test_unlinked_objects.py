@@ -97,20 +97,23 @@ def reached(client, name, given, **options):
     return {each["id"] for each in answer["results"]["objects"] or ()}, [str(each.message) for each in caught]
 
 
-def test_a_delete_spares_the_wrong_matches_or_warns_on_an_old_server(client, chunks, back_end):
+def test_a_delete_spares_the_wrong_matches_or_is_refused_on_an_old_server(client, chunks, back_end):
     for case, (given, counts) in (FILTERS | WITH_NOT if has_not(client) else FILTERS).items():
         plain, _ = reached(client.with_options(repairs=False), chunks, given)
-        found, said = reached(client, chunks, given)
-
         meant = with_counts(counts)
+        try:
+            found, said = reached(client, chunks, given)
+        except QueryValueError as error:
+            found, said = None, str(error)
+
         if back_end.is_local:
             assert found == meant, case
-        elif said:
+        elif found is None:
             assert not has_not(client), (case, said)
-            assert found - meant, case
-            assert "the reference 'doc' wrongly" in said[0], case
+            assert plain - meant, case
+            assert "the reference 'doc' wrongly" in said, case
         else:
-            assert found == plain & meant, case
+            assert (found, said) == (plain & meant, []), case
 
 
 @pytest.mark.since("1.33")
@@ -179,14 +182,18 @@ def test_local_mode_warns_about_the_queries_that_a_server_answers_wrongly(
     assert [each.category for each in caught] == [ProductionWarning] * (back_end.is_local and is_wrong)
 
 
-def test_a_delete_by_a_condition_behind_another_reference_warns(client, make_class, chunks):
+def test_a_delete_by_a_condition_behind_another_reference_is_refused(client, make_class, chunks, back_end):
     notes = make_class(prop("chunk", chunks))
     target = f"weaviate://localhost/{chunks}/{uid(NUMBERS['moved'])}"
     client.data_object.create({"chunk": [{"beacon": target}]}, notes)
 
-    _, said = reached(client, notes, ZERO | {"path": ["chunk", chunks, "doc"]})
+    # Local mode deletes the right objects, and says what a server would do.
+    expect, kind = (pytest.warns, ProductionWarning) if back_end.is_local else (pytest.raises, QueryValueError)
 
-    assert "a count of 0 for the reference 'doc' wrongly" in said[0]
+    with expect(kind, match="a count of 0 for the reference 'doc' wrongly"):
+        client.batch.delete_objects(notes, ZERO | {"path": ["chunk", chunks, "doc"]})
+
+    assert len(list(client.data_object.iterate(notes))) == 1
 
 
 def test_a_list_of_integers_is_no_count(client, make_class):

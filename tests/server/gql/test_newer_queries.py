@@ -230,8 +230,8 @@ class TestWhatOnlySearchMessagesHave:
         for origin in moment, moment.date(), "2024-01-01", "2024-01-01T9:00:00", "2024-01-01T00:00:00.5+02:00":
             assert first_year(origin) == "2024", origin
         for origin in str(moment), "2024-01-01T00:00", "2024-01-01T00:00:00+0000", "20240101", "2024-02-30":
-            with pytest.warns(UserWarning, match="origin is .*, so the server ignores this condition"):
-                assert first_year(origin) == "2020", origin
+            with pytest.raises(ValueError, match="origin is .*, so the server would ignore this condition"):
+                first_year(origin)
 
     def test_diversity_prefers_objects_that_differ(self, client, make_class):
         name = make_class({"name": "number", "dataType": ["int"]})

@@ -5,8 +5,8 @@ import warnings
 import pytest
 
 import weaviate
-from tests.support import blocking_facade
 from tests.support.definitions import prop, rows_in, uid
+from weaviate.exceptions import QueryValueError
 from weaviate.local import ProductionWarning
 
 pytestmark = [
@@ -38,42 +38,35 @@ def titles(answer):
 
 @EACH_SEARCH
 @pytest.mark.parametrize("method", [None, "minimum", "sum", "average"])
-def test_weights_warn_if_the_method_ignores_them(client, name, search, method):
+def test_weights_are_refused_if_the_method_ignores_them(client, name, search, method):
     targets = WEIGHTED | ({"combinationMethod": method} if method else {})
 
-    with pytest.warns(UserWarning, match="weights in .*targets have no effect.*manualWeights") as caught:
-        answer = search(client.query.get(name, ["title"]), targets).do()
-
-    assert titles(answer) == ["art", "words"]
-    assert [each.filename for each in caught] in ([__file__], [blocking_facade.__file__])  # it calls for asyncio
+    with pytest.raises(QueryValueError, match="weights in .*targets have no effect.*manualWeights"):
+        search(client.query.get(name, ["title"]), targets).do()
 
 
 @EACH_SEARCH
 @pytest.mark.parametrize("method", ["manualWeights", "relativeScore"])
-def test_weights_count_with_the_methods_that_the_warning_names(client, name, search, method):
+def test_weights_count_with_the_methods_that_the_error_names(client, name, search, method):
     with warnings.catch_warnings(action="error"):
         answer = search(client.query.get(name, ["title"]), WEIGHTED | {"combinationMethod": method}).do()
 
     assert titles(answer) == ["words", "art"]
 
 
-def test_ignored_weights_warn_in_a_raw_query(client, name):
+def test_ignored_weights_are_refused_in_a_raw_query(client, name):
     targets = '{targetVectors: ["art", "words"], weights: {art: 0.01, words: 0.99}}'
 
-    with pytest.warns(UserWarning, match="weights in nearVector.targets have no effect"):
-        answer = client.query.raw(
-            f"{{Get{{{name}(limit: 2, nearVector: {{vector: [1, 0], targets: {targets}}}){{title}}}}}}"
-        )
-
-    assert titles(answer) == ["art", "words"]
+    with pytest.raises(QueryValueError, match="weights in nearVector.targets have no effect"):
+        client.query.raw(f"{{Get{{{name}(limit: 2, nearVector: {{vector: [1, 0], targets: {targets}}}){{title}}}}}}")
 
 
 @pytest.mark.parametrize(
     ("search", "content"),
     [("nearText", {"concepts": ["sea"]}), ("nearObject", {"id": uid(0)}), ("hybrid", {"query": "sea"})],
 )
-def test_ignored_weights_warn_in_every_search_that_has_targets(search, content):
-    with weaviate.Client(":memory:") as client, pytest.warns(UserWarning, match=f"weights in {search}.targets"):
+def test_ignored_weights_are_refused_in_every_search_that_has_targets(search, content):
+    with weaviate.Client(":memory:") as client, pytest.raises(QueryValueError, match=f"weights in {search}.targets"):
         client.query.get("Poster", ["title"]).with_argument(search, content | {"targets": WEIGHTED})
 
 

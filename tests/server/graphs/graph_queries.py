@@ -110,7 +110,7 @@ class DrawnQuery:
 
 def _searches_with_groups(client):
     if client.get_meta()["version"].startswith("1.24."):
-        return ["all by vector"]  # the others form no groups there, and the client warns
+        return ["all by vector"]  # the client forms the others' groups there, not the server
     return ["all by vector", "all by vector", "bm25", "hybrid"]
 
 

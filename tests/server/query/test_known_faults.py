@@ -515,13 +515,17 @@ def test_an_aggregate_grouped_by_a_reference(client, name, check):
 
 
 @pytest.mark.since("1.38")
-def test_a_boost_with_a_distance(client, name, check, back_end):
-    query = client.query.get(name, ["n"]).with_near_vector([1, 0], distance=0.4).with_limit(2)
-    query.with_boost({"conditions": [{"propertyValue": {"property": "n"}}], "weight": 1})
+def test_a_boost_with_a_distance(client, name, check):
+    def boosted(client, **search):
+        query = client.query.get(name, ["n"]).with_near_vector([1, 0], distance=0.4, **search).with_limit(2)
+        return query.with_boost({"conditions": [{"propertyValue": {"property": "n"}}], "weight": 1})
 
-    check(faults.BOOST_THRESHOLD, lambda: numbers(query.do()), right=[1, 0])
-    with nullcontext() if back_end.name == "memory" else pytest.warns(UserWarning, match="only after the boost"):
-        assert numbers(query.with_limit(4).do()) == [1, 0]
+    check(faults.BOOST_THRESHOLD, lambda: numbers(boosted(client.with_options(repairs=False)).do()), right=[1, 0])
+    assert numbers(boosted(client).do()) == [1, 0]
+    assert [numbers(boosted(client).with_limit(1).with_offset(n).do()) for n in range(3)] == [[1], [0], []]
+    with pytest.raises(ValueError, match="only after the boost.*Give the search a depth"):
+        boosted(client).with_autocut(5).do()
+    assert numbers(boosted(client, depth=100).with_autocut(5).do()) == [1, 0]
 
 
 @pytest.mark.since("1.38")
@@ -590,14 +594,21 @@ def test_an_object_of_latitude_and_longitude_as_texts(client, make_class, check)
     check(faults.OBJECT_AS_COORDINATES, can_be_read, right=True)
 
 
-def test_a_keyword_search_has_its_groups_or_warns(client, name, back_end):
+def test_a_keyword_search_has_its_groups_on_every_version(client, name):
     query = client.query.get(name, ["title", "_additional { group { count } }"]).with_bm25("sea1")
-    is_ignored = back_end.version == "1.24"
 
-    with pytest.warns(UserWarning, match="ignores groupBy") if is_ignored else nullcontext():
-        (row,) = rows_in(query.with_group_by(["title"], 2, 2).do())
+    (row,) = rows_in(query.with_group_by(["title"], 2, 2).do())
 
-    assert (row["_additional"] == {"group": {"count": 1}}) != is_ignored
+    assert row["_additional"] == {"group": {"count": 1}}
+
+
+@pytest.mark.only("1.24")
+def test_an_old_server_ignores_the_groups_of_a_keyword_search(client, name):
+    query = client.with_options(repairs=False).query.get(name, ["_additional { group { count } }"]).with_bm25("sea1")
+
+    (row,) = rows_in(query.with_group_by(["title"], 2, 2).do())
+
+    assert row["_additional"] != {"group": {"count": 1}}
 
 
 def test_a_reference_to_several_classes_that_share_a_uuid(client, name, make_class):

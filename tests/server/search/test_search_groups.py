@@ -131,12 +131,11 @@ def test_an_unknown_field_is_an_error_also_if_the_client_forms_the_groups(client
     assert "wrong" in answer["errors"][0]["message"]
 
 
-def test_results_whose_documents_were_all_deleted_warn(client, names):
+def test_results_whose_documents_were_all_deleted_have_no_groups(client, names):
     chunk, document = names
     client.data_object.delete(uid(102), document)
 
-    with pytest.warns(UserWarning, match="'document' is empty or leads to deleted objects"):
-        assert rows(client.query.get(chunk, ["text"]).with_bm25("bread").with_group_by(["document"], 3, 2)) == []
+    assert rows(client.query.get(chunk, ["text"]).with_bm25("bread").with_group_by(["document"], 3, 2)) == []
 
 
 @pytest.mark.since("1.30")

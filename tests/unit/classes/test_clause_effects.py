@@ -68,12 +68,12 @@ def test_first_of_two_target_vectors_is_the_best_in_both(client):
         ({"path": "_id", "operator": "Equal", "valueText": uid(1)}, "_id"),
     ],
 )
-def test_a_boost_warns_of_a_filter_that_needs_an_index(query, where, subject):
-    with pytest.warns(WeaviateWarning, match=rf"conditions\[1\].filter can't match by {subject}:"):
+def test_a_boost_refuses_a_filter_that_needs_an_index(query, where, subject):
+    with pytest.raises(QueryValueError, match=rf"conditions\[1\].filter can't match by {subject}:"):
         query.with_boost({"conditions": [{"filter": Dish.price > 5}, {"filter": where}]})
 
 
-def test_a_boost_by_a_whole_value_works_without_a_warning(query):
+def test_a_boost_by_a_whole_value_works(query):
     boost = {"conditions": [{"filter": Dish.menu_text == "Sea salt"}], "weight": 0.9}
 
     assert query.with_near_vector([1, 0]).with_boost(boost).first().menu_text == "Sea salt"

@@ -10,6 +10,7 @@ from tests.support.definitions import prop, uid
 from tests.support.paths import SCHEMA
 from tests.support.stand_ins import client_of
 from tests.typing.typed_library import Article, Author
+from weaviate.exceptions import QueryValueError
 from weaviate.local import ProductionWarning
 
 CHUNK = httpx.Response(200, json={"class": "Chunk", "properties": [prop("text", "text"), prop("page", "int")]})
@@ -35,11 +36,11 @@ def test_the_client_groups_a_search_by_a_number():
     assert counts(grouped(client, "page")) == [2, 1]
 
 
-def test_groups_that_would_pay_for_every_result_warn_and_name_a_way_that_works():
+def test_groups_that_would_pay_for_every_result_are_refused_with_a_way_that_works():
     client, _ = client_of(reply(), definition=CHUNK)
 
-    with pytest.warns(UserWarning, match="Store its value in a text or uuid property"):
-        assert counts(grouped(client, "page").with_generate("Sum up {text}")) == []
+    with pytest.raises(QueryValueError, match="Store its value in a text or uuid property"):
+        grouped(client, "page").with_generate("Sum up {text}").do()
 
 
 def test_no_groups_warn_if_the_class_may_not_be_read():
@@ -197,8 +198,8 @@ def paying(request):
 def test_a_search_that_can_have_no_groups_calls_no_model(paying, ask):
     client, calls = paying
 
-    with pytest.warns(UserWarning, match="Store its value in a text or uuid property"):
-        assert counts(ask(client)) == []
+    with pytest.raises(QueryValueError, match="Store its value in a text or uuid property"):
+        ask(client).do()
 
     assert calls == []
 
