@@ -1,4 +1,4 @@
-"""The oracle: what a drawn query must return, when it must warn, and when it may be refused.
+"""The oracle: what a drawn query must return, when it may warn, and when it may be refused.
 
 docs/reference/query-rules.md and server-faults.md describe these rules for users.
 """
@@ -31,14 +31,8 @@ def has_ignored_clause(draft):
     return len(draft.searches) > 1 or (not draft.searches and draft.has("with_autocut", "with_group_by"))
 
 
-def announced_faults(draft):
-    """Yield words of the warnings about bugs of the server. A query that gives one may have a wrong result."""
-    if draft.shelf.name == "ShardedOffer" and draft.object_limit:
-        yield "applies the object limit to each shard"
-
-
 def allowed_warnings(draft):
-    """Yield words of the other warnings that a query may give. They excuse no wrong result."""
+    """Yield words of the warnings that a query may give. They excuse no wrong result."""
     if draft.has("with_hybrid") and draft.group and draft.limit and not (draft.depth or draft.object_limit):
         yield "aggregates only the best 100 results"  # a part of the groups does not show the total
     if draft.filters and draft.limit and not (draft.searches or draft.has("with_offset", "with_sort")):
@@ -333,7 +327,7 @@ def parts_with_own_limit(draft):
         return 1
     if draft.has("with_hybrid"):
         return 2 * shards
-    return shards if draft.group else 1  # the client can't tell from small groups
+    return shards if draft.group else 1  # the client can't tell if the groups leave objects out
 
 
 def check_bounds(draft, rows):

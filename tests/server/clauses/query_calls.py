@@ -56,15 +56,11 @@ class Trial:
         self.draft = Draft(draw, self.shelf, methods)
         self.client_name = draw.choice(list(shop.clients))
         self.client = shop.clients[self.client_name].with_options(tenant=self.draft.client_tenant)
-        self.warned = []
 
     def with_clauses(self, query, clauses=None):
         for clause in self.draft.clauses if clauses is None else clauses:
             query = getattr(query, clause.method)(*clause.typed, **clause.keywords)
         return query
-
-    def has_warned(self, words):
-        return any(words in text for text in self.warned)
 
     def run(self, report):
         """Make the calls. The first is `do`, and the others need its result."""
@@ -81,30 +77,20 @@ class Trial:
                 return
 
     def outcome_of(self, call):
-        """Return "right", "warned" or "refused". Raise an error if the rules allow none of these."""
+        """Return "right" or "refused". Raise an error if the rules allow neither."""
         with messages() as said:
-            self.warned = said.warned
             try:
                 getattr(self, call)()
             except WeaviateBaseError as error:
                 if any(words in str(error) for words in self.allowed_errors(call)):
                     return "refused"
                 raise
-            except AnnouncedError:
-                return "warned"
         allowed = list(rules.allowed_warnings(self.draft))
-        check("needless warnings", [text for text in self.warned if not any(words in text for words in allowed)], [])
+        check("needless warnings", [text for text in said.warned if not any(words in text for words in allowed)], [])
         return "right"
 
-    def stop_if_announced(self):
-        """Check that the call was refused if it must be. After a warning about a bug, the result is not checked."""
+    def check_effect(self):
         assert not rules.has_ignored_clause(self.draft), "a clause without an effect was not refused"
-        if any(self.has_warned(words) for words in rules.announced_faults(self.draft)):
-            raise AnnouncedError
-
-
-class AnnouncedError(Exception):
-    """The result may be wrong, and the call has given the warning that says why."""
 
 
 class GetTrial(Trial):
@@ -153,7 +139,7 @@ class GetTrial(Trial):
             check("the rows of do()", rules.stocks(found), rules.stocks(self.rows_of_do))
 
     def check_results(self, items, names):
-        self.stop_if_announced()
+        self.check_effect()
         self.check_uuids(item.uuid for item in items)
         rules.check_values(self.shelf, items, names, is_grouped=bool(self.draft.group))
 
@@ -168,7 +154,7 @@ class GetTrial(Trial):
 
     def first(self):
         item = self.query().first()
-        self.stop_if_announced()
+        self.check_effect()
         check("has a result", item is not None, bool(self.rows_of_do))
         if item is not None:
             candidates = self.rows_of_do[:1] if rules.is_ordered(self.draft) else rules.matches(self.draft)
@@ -178,7 +164,7 @@ class GetTrial(Trial):
     def count(self):
         total = self.query().count()
         check("total", total, rules.total(self.draft))
-        self.stop_if_announced()
+        self.check_effect()
 
     def copy(self):
         original = self.query()
@@ -218,7 +204,7 @@ class GetTrial(Trial):
         if self.draft.group:
             query.with_additional("group { hits { _additional { id } } }")
         rows = rows_in(query.do())
-        self.stop_if_announced()
+        self.check_effect()
         if self.draft.group:
             rows = [row["_additional"]["group"]["hits"][0] for row in rows]
         self.check_uuids(UUID(row["_additional"]["id"]) for row in rows)
@@ -248,7 +234,7 @@ class AggregateTrial(Trial):
         return offers[: self.draft.object_limit]
 
     def check_rows(self, rows):
-        self.stop_if_announced()
+        self.check_effect()
         if rules.parts_with_own_limit(self.draft) > 1:
             rules.check_bounds(self.draft, rows)
         else:

@@ -37,7 +37,7 @@ def check_matrix(shop, drawn_queries):
 
         assert not report.failures, "\n".join(report.failures)
         unproved -= report.effective
-    assert not unproved, "these clauses were always refused, or always warned"
+    assert not unproved, "these clauses were always refused"
 
 
 @pytest.mark.exhaustive

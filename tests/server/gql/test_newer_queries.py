@@ -215,7 +215,7 @@ class TestWhatOnlySearchMessagesHave:
         assert set(titles[: len(expected)]) == {f"title {number}" for number in expected}
         assert len(titles) == len(IDS)
 
-    def test_a_time_decay_warns_if_and_only_if_the_server_drops_its_origin(self, client, make_class):
+    def test_a_time_decay_takes_the_origins_that_the_server_reads_and_refuses_others(self, client, make_class):
         name = make_class({"name": "day", "dataType": ["date"]})
         for distance, year in enumerate((2020, 2024, 2026)):
             client.data_object.create({"day": f"{year}-01-01T00:00:00Z"}, name, vector=[1.0, distance])

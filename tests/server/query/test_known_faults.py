@@ -430,18 +430,19 @@ def test_the_limit_of_an_aggregate_is_said_when_it_is_reached():
         assert query.do() == {"data": {"Aggregate": {"Near": [{"n": {"sum": 7}}]}}}
 
 
-def test_an_object_limit_in_several_shards(client, make_class, back_end):
+def test_an_object_limit_in_several_shards(client, make_class, check):
     name = make_class(prop("n", "int"), shardingConfig={"desiredCount": 3})
     client.batch.import_objects([{"n": n, "vector": [1, n / 20]} for n in range(60)], name)
-    count = client.query.aggregate(name).with_meta_count()
-    release = release_numbers(client.get_meta()["version"])
-    is_wrong = faults.OBJECT_LIMIT_OF_SHARDS.is_in(release) and not back_end.is_local
 
-    with pytest.warns(UserWarning, match="object limit to each shard") if is_wrong else nullcontext():
-        [found] = numbers(count.copy().with_near_vector([1, 0]).with_object_limit(5).do())
+    def nearest(client, limit):
+        return client.query.aggregate(name).with_meta_count().with_near_vector([1, 0]).with_object_limit(limit)
 
-    assert (found != 5) == is_wrong
-    assert numbers(count.with_near_vector([1, 0]).with_object_limit(60).do()) == [60]
+    plain = nearest(client.with_options(repairs=False), 5)
+    check(faults.OBJECT_LIMIT_OF_SHARDS, lambda: numbers(plain.do()), right=[5], is_noted=False)
+    from_ten = nearest(client, 5).with_where(ALL | {"valueInt": 10}).with_fields("n { sum }")
+    assert rows_in(from_ten.do()) == [{"meta": {"count": 5}, "n": {"sum": sum(range(10, 15))}}]
+    assert numbers(nearest(client, 5).with_group_by_filter(["n"]).do()) == [1] * 5
+    assert numbers(nearest(client, 60).do()) == [60]
 
 
 def test_a_filter_and_properties_in_a_hybrid_aggregate(client, name):

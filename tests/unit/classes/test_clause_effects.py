@@ -11,7 +11,6 @@ from tests.support.expiring_classes import typed
 from tests.support.stand_ins import client_of
 from tests.support.tools import generated_module
 from weaviate.exceptions import QueryValueError
-from weaviate.warnings import WeaviateWarning
 
 DISH = {
     "class": "Dish",
@@ -111,18 +110,22 @@ def test_autocut_that_is_off_needs_no_search(query):
     assert len(query.with_autocut(0).do()) == 3
 
 
-def aggregate_with_counts(*counts):
-    """Return an aggregate with the object limit 5, whose server answers with groups of these sizes."""
-    groups = [{"meta": {"count": count}} for count in counts]
-    client, _ = client_of(httpx.Response(200, json={"data": {"Aggregate": {"Dish": groups}}}))
+def groups_of(*counts):
+    return httpx.Response(200, json={"data": {"Aggregate": {"Dish": [{"meta": {"count": n}} for n in counts]}}})
+
+
+def counts_within_five(*answers):
+    """Return the counts of a grouped aggregate with the object limit 5, whose server gives these answers."""
+    client, _ = client_of(*answers, definition=httpx.Response(200, json=DISH))
     query = client.query.aggregate(Dish).with_meta_count().with_group_by_filter([Dish.price])
-    return query.with_near_vector([1, 0]).with_object_limit(5)
+    return [row.count for row in query.with_near_vector([1, 0]).with_object_limit(5).do()]
 
 
-def test_only_a_count_above_the_object_limit_warns():
-    assert [row.count for row in aggregate_with_counts(5, 5).do()] == [5, 5]
-    with pytest.warns(WeaviateWarning, match="object limit to each shard of Dish"):
-        aggregate_with_counts(2, 6).do()
+def test_in_one_shard_only_a_count_above_the_object_limit_is_taken_again():
+    nearest = httpx.Response(200, json={"data": {"Get": {"Dish": [{"_additional": {"id": uid(n)}} for n in range(5)]}}})
+
+    assert counts_within_five(groups_of(5, 5), nearest) == [5, 5]
+    assert counts_within_five(groups_of(6, 2), nearest, groups_of(4, 1)) == [4, 1]
 
 
 def test_a_grouped_task_takes_python_names(query):
