@@ -132,7 +132,8 @@ def test_an_iteration_of_a_wide_range_has_the_integers_beyond_32_bits(client, ma
 def test_the_server_sorts_by_its_index_if_no_value_is_missing(client, shop, caplog):
     caplog.set_level(logging.DEBUG, "weaviate")
 
-    numbers(client.query.get(shop, ["n", "price"]).with_sort({"path": ["price"]}).with_limit(3))
+    # A higher limit makes a first page, which gets `_id` as a second key in several shards.
+    numbers(client.query.get(shop, ["n", "price"]).with_sort({"path": ["price"]}).with_limit(1))
 
     (sent,) = [line for line in caplog.messages if line.startswith("workaround for an ascending sort:")]
     assert sent.count('path:["price"]') == 2  # one sort key, and IsNull
