@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 from weaviate._core.arguments import check_type, class_name_of, type_name
 from weaviate.connect.operations import require_server
 from weaviate.types import is_text
-from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from weaviate.types import ClassName, JsonObject
@@ -80,7 +79,7 @@ class Permissions:
 
     Names are patterns: "*" matches all, and "Article*" matches names that start with "Article". Apart from the star,
     servers read a name as a regular expression. An empty name or None raises an error, because servers would treat
-    both as "*". Only `nodes` accepts None. A text in braces is a wildcard too, so granting such a name warns.
+    both as "*". Only `nodes` accepts None. A text in braces is a wildcard too, so granting such a name raises.
 
     >>> Permissions.data("Note", tenant="anna", read=True)
     [Permission(action='read_data', class_name='Note', tenant='anna')]
@@ -256,13 +255,17 @@ def permission_bodies(permissions: Any, server_version: str) -> list[JsonObject]
 
 
 def granted_bodies(permissions: Any, server_version: str) -> list[JsonObject]:
-    """Return `permission_bodies` for a call that grants them, and warn of names with braces."""
+    """Return `permission_bodies` for a call that grants them, and refuse names with braces."""
     bodies = permission_bodies(permissions, server_version)
     names = [name for body in bodies for name in body.get(_subject(body["action"]), {}).values() if is_text(name)]
-    for name in dict.fromkeys(names):
+    for name in names:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/auth/authorization/rbac/model.go#L361
         if re.search(r"\{[^/]+\}", name):
-            Warnings.braces_in_permission(name)
+            raise ValueError(
+                f"a permission for {name!r} would allow more than it seems to, because servers read any text in braces "
+                "as a wildcard. For a variable, write an f-string. For a number of repeats, repeat the characters. For "
+                'any text, write "*"'
+            )
     return bodies
 
 

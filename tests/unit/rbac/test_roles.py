@@ -6,7 +6,6 @@ import pytest
 from tests.support.stand_ins import client_of
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.rbac import Permission, Permissions
-from weaviate.warnings import WeaviateWarning
 
 FORBIDDEN = httpx.Response(403, json={"error": [{"message": "forbidden"}]})
 
@@ -26,7 +25,7 @@ def test_only_older_servers_get_a_request_for_each_removed_permission(version, s
     assert [each["action"] for part in parts for each in part] == ["create_data", "delete_data"]
 
 
-@pytest.mark.parametrize(("call", "status"), [("create", 201), ("add_permissions", 200)])
+@pytest.mark.parametrize("call", ["create", "add_permissions"])
 @pytest.mark.parametrize(
     "permissions",
     [
@@ -36,17 +35,16 @@ def test_only_older_servers_get_a_request_for_each_removed_permission(version, s
         Permissions.nodes("{name}"),
     ],
 )
-def test_granting_a_name_with_braces_warns_once(call, status, permissions):
-    client, _ = client_of(httpx.Response(status))
+def test_granting_a_name_with_braces_is_refused(call, permissions):
+    client, server = client_of()
 
-    with pytest.warns(WeaviateWarning, match="braces as a wildcard") as caught:
+    with pytest.raises(ValueError, match="braces as a wildcard"):
         getattr(client.roles, call)("reader", permissions)
 
-    assert len(caught) == 1
+    assert not [line for line in server.lines if "/authz" in line]
 
 
-@pytest.mark.filterwarnings("error")
-def test_a_name_with_braces_is_checked_and_removed_without_a_warning():
+def test_a_name_with_braces_can_be_checked_and_removed():
     client, _ = client_of(httpx.Response(200, json=True), httpx.Response(200))
     wide = Permissions.data("Note", tenant="{tenant}", read=True)
 
