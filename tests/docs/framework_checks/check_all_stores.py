@@ -105,7 +105,6 @@ def test_a_tenant_is_told_only_its_own_keys(place, class_name):
 # Calls that must not pass in silence
 
 
-@pytest.mark.filterwarnings("ignore:Nothing was deleted")
 def test_recreate_index_raises_for_an_alias_that_it_can_not_delete(place, class_name):
     store = haystack.TypedDocumentStore(class_name=class_name, **place)
     alias = f"Alias{class_name}"

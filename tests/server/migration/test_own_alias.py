@@ -43,7 +43,7 @@ def test_an_alias_of_the_user_is_not_deleted_through_even_after_it_was_moved(cli
     client.rest.aliases.create(body={"alias": name, "class": f"{name}_v2"})
     client.schema.apply({"class": name, "vectorIndexType": "flat"})
 
-    with pytest.warns(UserWarning, match=f"Nothing was deleted: {name} is an alias of the class {name}_v3"):
+    with pytest.raises(ValueError, match=f"nothing was deleted: {name} is an alias of the class {name}_v3"):
         client.schema.delete_class(name)
 
     assert client.schema.get(name)["class"] == f"{name}_v3"

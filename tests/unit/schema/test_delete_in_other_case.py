@@ -38,7 +38,7 @@ def test_an_alias_in_another_case_is_not_sent():
     client, server = with_faq()
     client.alias.create("FAQ", "Faq")
 
-    with pytest.warns(UserWarning, match="FAQ is an alias of the class Faq"):
+    with pytest.raises(ValueError, match="FAQ is an alias of the class Faq"):
         client.schema.delete_class("FAQ")
 
     assert sent(server, "DELETE") == []
