@@ -111,19 +111,17 @@ def test_async_replication_is_a_difference_only_if_the_server_stores_it(client, 
     assert client.schema.get(name)["replicationConfig"]["asyncEnabled"] != is_derived
 
 
-def test_a_name_that_a_migration_has_taken_gets_a_warning(client, name):
+def test_a_name_that_a_migration_has_taken_is_refused(client, name):
     old, new = f"{name}_v1", f"{name}_v2"
     client.schema.ensure({"class": old, "properties": typed(page="int")})
     client.schema.apply({"class": old, "properties": typed(page="number")})
     if client.schema.get(old)["class"] != new:
         pytest.skip("the server has no aliases, so the class was refilled")
 
-    with pytest.warns(UserWarning, match=f"{new} is not a class of its own: schema.apply made it for {old}"):
-        client.schema.ensure({"class": new, "properties": typed(page="number")})
+    with pytest.raises(ValueError, match=f"{new} is not a class of its own: schema.apply made it for {old}"):
+        client.schema.ensure({"class": new, "properties": typed(page="number", title="text")})
+    assert [item["name"] for item in client.schema.get(old)["properties"]] == ["page"]
     with warnings.catch_warnings(action="error"):
-        with pytest.raises(UserWarning, match="not a class of its own"):
-            client.schema.ensure({"class": new, "properties": typed(page="number", title="text")})
-        assert [item["name"] for item in client.schema.get(old)["properties"]] == ["page"]
         client.schema.ensure({"class": old, "properties": typed(page="number")})
         client.schema.ensure(client.schema.get(old))
         referring = {"class": f"{name}_notes", "properties": [{"name": "about", "dataType": [new]}]}
