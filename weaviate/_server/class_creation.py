@@ -18,7 +18,7 @@ from weaviate._core.marks import CHECKPOINT_MARK, checkpoint_class
 from weaviate._core.time_to_live import TimeToLive
 from weaviate._server import schema_calls
 from weaviate._server.catalog import Catalog, find_class, look_up_class
-from weaviate._server.definition_checks import default_vector, warn_of_half_bm25
+from weaviate._server.definition_checks import default_vector, with_whole_bm25
 from weaviate._server.error_texts import is_rejected_after_storing
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 
@@ -72,7 +72,7 @@ def create_without_references(
     if vectors := section(wanted, "vectorConfig"):
         definition["vectorConfig"] = {name: NEW_VECTOR | vector for name, vector in vectors.items()}
     is_created = True
-    sent = with_skipped_dates(definition) if connection.repairs else definition
+    sent = with_whole_bm25(with_skipped_dates(definition)) if connection.repairs else definition
     try:
         yield from schema_calls.create_class(sent | default_vector(connection, wanted))
     except (MigrationError, UnexpectedStatusCodeException) as error:  # the class may also have used up the limit
@@ -86,10 +86,9 @@ def create_without_references(
 
 
 def remember_created(connection: BaseConnection, classes: Iterable[JsonObject]) -> None:
-    """Let later calls by a class name know the time to live of new classes, and check the ranking of these classes."""
+    """Let later calls by a class name know the time to live of new classes."""
     for definition in classes:
         if TimeToLive.of(definition):
             # It is not kept under the name alone: queries must not take it for the definition that the server has.
             Catalog.of(connection).keep(("created", definition["class"]), definition)
             connection.apis.classes_with_ttl.add(definition["class"])
-        warn_of_half_bm25(connection, definition)

@@ -65,10 +65,10 @@ def test_the_server_deletes_new_objects_if_their_time_to_live_is_very_long(clien
     """If this fails because a new version is right, set `fixed` of `LONG_TIME_TO_LIVE`."""
     name = f"Order{uuid4().hex}"
     ttl = {"enabled": True, "deleteOn": start, "defaultTtl": years * 365 * DAY}
-    with pytest.warns(UserWarning, match="can delete all objects"):
-        client.schema.create_class(
-            {"class": name, "properties": [{"name": "at", "dataType": ["date"]}], "objectTtlConfig": ttl}
-        )
+    order = {"class": name, "properties": [{"name": "at", "dataType": ["date"]}], "objectTtlConfig": ttl}
+    with pytest.raises(ValueError, match="can delete all objects"):
+        client.schema.create_class(order)
+    client.with_options(repairs=False).schema.create_class(order)
 
     client.data_object.create({"at": datetime.now(UTC)}, name)
 

@@ -37,8 +37,9 @@ class Shop(ScriptedLocalMode):
         self.queries += is_query
         return (is_query and self.refusal) or send(request)
 
-    def plan(self, wanted, **options):
-        return self.client.schema.diff(wanted, **options).classes[0]
+    def plan(self, wanted, repairs=True, **options):
+        """Without `repairs`, the client takes a duration that the server miscalculates."""
+        return self.client.with_options(repairs=repairs).schema.diff(wanted, **options).classes[0]
 
 
 def ttl(seconds, start="placed"):
@@ -121,12 +122,11 @@ def test_all_active_tenants_are_counted_and_the_others_stay_inactive():
         (ttl(10**15), "the duration is too long"),
     ],
 )
-@pytest.mark.filterwarnings("ignore:Weaviate can delete all objects")  # the longest duration has its own test
 def test_what_can_not_be_counted_is_unknown(change, reason):
     shop = Shop()
     shop.refusal = answer(403, {"error": [{"message": "forbidden"}]})
 
-    plan = shop.plan(ORDER | change)
+    plan = shop.plan(ORDER | change, repairs="too long" not in reason)
 
     assert plan.expiring_objects is None
     assert f"is unknown: {reason}" in plan.effects[0]
@@ -150,19 +150,19 @@ def test_apply_needs_no_consent_if_nothing_expires(recwarn):
     assert not recwarn
 
 
-@pytest.mark.filterwarnings("ignore::weaviate.warnings.WeaviateWarning")
 def test_a_plan_counts_what_the_server_deletes_for_a_start_before_2001():
     indexed = {"invertedIndexConfig": {"indexTimestamps": True}}
     seconds = int((datetime.now(UTC) - datetime(1997, 1, 1, tzinfo=UTC)).total_seconds())
 
-    assert Shop(**indexed).plan(ORDER | indexed | ttl(seconds, "_creationTimeUnix")).expiring_objects == 10
+    plan = Shop(**indexed).plan(ORDER | indexed | ttl(seconds, "_creationTimeUnix"), repairs=False)
+
+    assert plan.expiring_objects == 10
 
 
-@pytest.mark.filterwarnings("ignore::weaviate.warnings.WeaviateWarning")
 def test_a_duration_that_the_server_miscalculates_needs_consent_also_in_a_copy():
     wanted = ORDER | ttl(1000 * 365 * DAY, "_creationTimeUnix") | {"invertedIndexConfig": {"indexTimestamps": True}}
 
-    (obstacle,) = Shop().plan(wanted, accept="ttl").obstacles
+    (obstacle,) = Shop().plan(wanted, repairs=False, accept="ttl").obstacles
 
     assert obstacle.endswith("the duration is too long for the server's dates (Order.expire)")
 

@@ -7,7 +7,6 @@ import pytest
 
 import weaviate
 from tests.support.stand_ins import client_by
-from weaviate.warnings import WeaviateWarning
 
 TITLE = {"name": "title", "dataType": ["text"]}
 
@@ -126,16 +125,34 @@ def local():
     [
         ({"properties": [with_skip("true")]}, "skip='true' in .*Note.title counts as False"),
         ({"moduleConfig": {"text2vec-openai": {"vectorizeClassName": "false"}}}, "counts as True"),
-        ({"vectorIndexConfig": {"vectorCacheMaxObjects": None}}, "counts as 0"),
+        ({"vectorIndexConfig": {"vectorCacheMaxObjects": "100"}}, "counts as 0"),
         ({"vectorIndexConfig": {"bq": True}}, "counts as not set"),
-        ({"invertedIndexConfig": {"bm25": {"b": 0.5}}}, "Note lack k1"),
     ],
 )
-def test_a_value_that_the_server_misreads_warns(local, call, settings, message):
-    with pytest.warns(WeaviateWarning) as caught:
+def test_a_value_that_the_server_misreads_is_refused(local, call, settings, message):
+    with pytest.raises(ValueError, match=message):
         getattr(local, call)({"class": "Note", "vectorizer": "text2vec-openai", **settings})
 
-    assert re.search(message, str(caught[0].message))
+    assert not local.exists("Note")
+
+
+def test_a_misread_value_is_sent_without_validation():
+    client = weaviate.Client(":memory:", additional_config=weaviate.Config(validation="off"))
+
+    client.schema.create_class({"class": "Note", "vectorIndexConfig": {"bq": True}})
+
+    assert client.schema.exists("Note")
+
+
+def test_none_in_a_vector_index_is_refused_unless_it_means_an_omitted_setting(local):
+    note = {"class": "Note", "vectorIndexConfig": {"vectorCacheMaxObjects": None}}
+
+    with pytest.raises(ValueError, match="counts as 0"):
+        local.create_class(note)
+    local.ensure(note)
+
+    assert local.get("Note")["vectorIndexConfig"]["vectorCacheMaxObjects"] > 0
+    assert not local.apply(note)
 
 
 def test_values_with_the_effect_that_they_suggest_do_not_warn(local, recwarn):

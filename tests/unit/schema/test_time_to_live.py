@@ -153,18 +153,18 @@ YEAR = 365 * 86_400
 
 @pytest.mark.parametrize(("start", "years"), [("_creationTimeUnix", 50), ("at", 1000)])
 @pytest.mark.parametrize("call", CALLS)
-def test_a_duration_that_servers_miscalculate_warns_before_the_write(client, call, start, years):
+def test_a_duration_that_servers_miscalculate_is_refused(client, call, start, years):
     if call in CHANGES:
         client.schema.create_class(TICKET)
     before = client.schema.get()
 
-    with pytest.raises(UserWarning, match=f"can delete all objects of Ticket at once.*{365 * years:,} days"):
+    with pytest.raises(ValueError, match=f"can delete all objects of Ticket at once.*{365 * years:,} days"):
         CALLS[call](client.schema, ticket(enabled=True, deleteOn=start, defaultTtl=years * YEAR))
     assert client.schema.get() == before
 
 
 @pytest.mark.parametrize(("start", "years"), [("_creationTimeUnix", 20), ("_creationTimeUnix", 100), ("at", 50)])
-def test_other_long_durations_do_not_warn(client, start, years):
+def test_other_long_durations_are_stored(client, start, years):
     client.schema.create_class(ticket(enabled=True, deleteOn=start, defaultTtl=years * YEAR))
 
     assert stored_ttl(client)["defaultTtl"] == years * YEAR
