@@ -1,4 +1,4 @@
-"""The table of docs/operations/other-tasks.md works, as far as one node can show that."""
+"""The last table of docs/operations/new-servers.md works, as far as one node can show that."""
 
 import re
 import time
@@ -12,7 +12,7 @@ from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.starts_server("1.39")
 
-PAGE = (ROOT / "docs" / "operations" / "other-tasks.md").read_text("utf-8")
+PAGE = (ROOT / "docs" / "operations" / "new-servers.md").read_text("utf-8").partition("## Replica moves")[2]
 CALLS = dict(re.findall(r"`(?!client\.)(\w+\.\w+)(\(.*?\))?`", PAGE))
 """The operations that the page names, each with the arguments that it shows."""
 
