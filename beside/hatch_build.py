@@ -23,7 +23,7 @@ from hatchling.builders.wheel import WheelBuilder
 from hatchling.metadata.plugin.interface import MetadataHookInterface
 
 PROJECT = Path(__file__).resolve().parents[1]
-GUIDE = "docs/switching/installing-beside.md"
+GUIDE = "docs/switching/moving-from-v3.md"
 NEW_NAME = "weaviate_typed"
 OFFICIAL = "# the official client"
 COMMAND = re.compile(r"(?<![\w./-])(?<!from )weaviate(?= (?:check|copy|export|import|schema|switch)\b)")

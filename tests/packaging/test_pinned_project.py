@@ -17,7 +17,7 @@ pytestmark = pytest.mark.tools
 
 PIN = "weaviate-client==3.23.1"
 ITS_DEPENDENCIES = ["requests==2.31.0", "tqdm==4.70.2", "validators==0.21.0"]  # v3.txt has no versions that it accepts
-[(_, SWITCH)] = blocks(ROOT / "docs" / "switching" / "installing-beside.md", ("py",))
+[(_, SWITCH)] = blocks(ROOT / "docs" / "switching" / "moving-from-v3.md", ("py",))
 PYPROJECT = f"""\
 [project]
 name = "library"
