@@ -16,7 +16,6 @@ from weaviate.local import serve
     "page",
     [
         projects.RECIPES / "documents-to-answers.md",
-        projects.RECIPES / "loader-metadata.md",
         projects.RECIPES / "search-tool.md",
         projects.RECIPES / "nightly-sync.md",
     ],
