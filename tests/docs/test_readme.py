@@ -33,7 +33,7 @@ def library(tmp_path, monkeypatch):
 
 
 def test_the_line_that_switches_is_the_one_that_the_tests_of_the_installation_run():
-    assert [SWITCH] == [code for _, code in blocks(ROOT / "docs" / "switching" / "installing-beside.md", ("py",))]
+    assert [SWITCH] == [code for _, code in blocks(ROOT / "docs" / "switching" / "moving-from-v3.md", ("py",))]
 
 
 def test_the_typed_search_prints_what_it_shows(library, capsys):

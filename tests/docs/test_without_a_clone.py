@@ -34,13 +34,12 @@ def test_a_page_needs_no_clone(page):
     assert lines_that_need_a_clone(page.read_text("utf-8")) == []
 
 
-def test_after_its_step_to_install_the_readme_needs_a_clone_only_to_test_another_server():
+def test_after_its_step_to_install_the_readme_needs_no_clone():
     beginning, rest = README.read_text("utf-8").split("**2. Describe your data.**")
     first_screen, _ = beginning.split("## Start a new project")
 
     assert re.findall(r"scripts/\w+", first_screen) == ["scripts/quickstart", "scripts/test"]
-    [line] = lines_that_need_a_clone(rest)
-    assert re.findall(r"scripts/\w+", line) == ["scripts/servers", "scripts/test"]
+    assert lines_that_need_a_clone(rest) == []
 
 
 def test_no_page_has_hidden_text():

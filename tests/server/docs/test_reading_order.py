@@ -13,7 +13,7 @@ from weaviate_codegen.cli import main as codegen
 
 import weaviate
 from tests.docs import cheat_sheet, projects
-from tests.support.pages import ADDRESS, LIBRARY_SCHEMA, blocks, follow_a_guide
+from tests.support.pages import LIBRARY_SCHEMA, blocks, follow_a_guide
 from tests.support.paths import ROOT
 from tests.support.tools import run_python
 
@@ -135,8 +135,8 @@ def test_after_its_reset_a_guide_prints_what_it_shows_and_logs_only_what_it_name
 def test_the_readme_generates_rest_calls_from_a_server(url, new_folder):
     folder = new_folder()
     arguments = [word.replace(projects.ADDRESS, url) for word in command_of(README, "weaviate-codegen all")]
-    [(_, code)] = blocks(README, ("python no-run",))
-    Path("version.py").write_text(ADDRESS.sub(repr(url), "\n".join(code)))
+    program = f"import my_api, weaviate\nprint(weaviate.Client({url!r}, api=my_api).rest.meta.get().version)"
+    Path("version.py").write_text(program)
 
     assert codegen(arguments) == 0
     done = run_python("version.py", cwd=folder)
