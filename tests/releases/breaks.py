@@ -1,4 +1,4 @@
-"""Reads `breaks.toml`, which marks the recorded programs that we break on purpose, and takes its upgrade steps."""
+"""Reads the upgrade steps of the changelog, and `breaks.toml`, which takes them as edits of recorded programs."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
     from pathlib import Path
 
-UPGRADE_SECTION = re.compile(r"^### What you must change\n(.*?)(?=^##+ |\Z)", re.M | re.S)
+UPGRADE_SECTION = re.compile(r"^### What you must change\n(.*?)(?=^###? |\Z)", re.M | re.S)
 ADVICE = """\
 A program that follows the manual of the last release keeps working. If users gain from this break, add the upgrade
 step to CHANGELOG.md, and an entry to tests/releases/breaks.toml."""
@@ -49,8 +49,13 @@ def upgraded(release: Path, file: str, breaks: Iterable[Break]) -> str:
     return text
 
 
+def upgrade_steps(changelog: str) -> list[str]:
+    """Return the bullets under "What you must change"."""
+    return re.findall(r"^\* (.*)", "".join(UPGRADE_SECTION.findall(changelog)), re.M)
+
+
 def unannounced(breaks: Iterable[Break], changelog: str, version: str) -> list[Break]:
     """Return the entries whose phrase is not among the upgrade steps that came after `version`."""
     since_the_release, _, _ = changelog.partition(f"\n## {version} ")
-    steps = "".join(UPGRADE_SECTION.findall(since_the_release))
+    steps = "\n".join(upgrade_steps(since_the_release))
     return [entry for entry in breaks if not entry.changelog.strip() or entry.changelog not in steps]

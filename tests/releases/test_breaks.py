@@ -46,6 +46,8 @@ CHANGELOG = """\
 
 ### What you must change
 
+#### Writes
+
 * `add` is gone. Call `create` instead.
 
 ### Other changes
