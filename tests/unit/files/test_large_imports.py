@@ -22,7 +22,7 @@ def answer(request):
     """Act as a server without classes that keeps nothing."""
     if request.url.path == "/v1/meta":
         return httpx2.Response(200, json={"version": "1.30.0", "modules": {}})
-    if request.url.path == "/v1/batch/objects":
+    if (request.method, request.url.path) == ("POST", "/v1/batch/objects"):
         return httpx2.Response(
             200, json=[{"id": it["id"], "result": {}} for it in json.loads(request.content)["objects"]]
         )
