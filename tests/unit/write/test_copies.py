@@ -61,3 +61,14 @@ def test_a_harm_that_the_class_has_already_does_not(word, name):
     apply(client, harmful | {"name": name}, rename={"Note.value": name} if name != "value" else None)
 
     assert stored(client, "Note") == {ONE: {name: value}}
+
+
+def test_a_harm_that_the_class_has_already_excuses_no_new_one():
+    _, harmless, harmful = HARMS["blank-text"]
+    first = harmful | {"name": "first"}
+    client = DisguisedLocalMode().client()
+    client.schema.create_class(note(first, harmless))
+    client.with_options(accept=["blank-text"]).data_object.create({"first": "", "value": ""}, "Note", ONE)
+
+    with pytest.raises(MigrationError, match="Note is unchanged"):
+        client.schema.apply(note(first, harmful), accept=["writers", "filters"])

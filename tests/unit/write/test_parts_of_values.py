@@ -66,3 +66,51 @@ def test_a_whole_write_of_all_fields_passes_although_some_are_empty(client, orde
             batch.add_data_object(each, uuid=each.uuid)
 
     assert [each["code"] for each in stored(client, "Order").values()] == ["c", "c"]
+
+
+def test_a_selected_field_counts_for_an_item_that_lacks_it(client, order):
+    client.data_object.update({"lines": [TEA, {"label": "cups"}]}, "Order", TWO)
+    second = client.query.get(order, [order.lines.label, order.lines.remark]).with_where(order.code == "b").first()
+    second.lines.reverse()
+
+    client.data_object.update(second)
+
+    assert [line.get("remark") for line in stored(client, "Order")[TWO]["lines"]] == [None, "urgent"]
+
+
+def test_an_unselected_field_that_is_stored_as_none_is_nothing_to_lose(client, order):
+    client.data_object.update({"lines": [{"label": "cups", "remark": None}, {"label": "mugs"}]}, "Order", ONE)
+    first = client.query.get(order, [order.lines.label]).with_where(order.code == "a").first()
+    first.lines.reverse()
+
+    client.data_object.update(first)
+
+    assert stored(client, "Order")[ONE]["lines"] == [{"label": "mugs"}, {"label": "cups"}]
+
+
+class TestDeeperLists:
+    @pytest.fixture
+    def crate(self, client, tmp_path):
+        boxes = declare("boxes", "object[]", *typed(label="text"), declare("lines", "object[]", *FIELDS))
+        crate = {"class": "Crate", "properties": [boxes, {"name": "holds", "dataType": ["Order", "Crate"]}]}
+        client.schema.create_class(crate)
+        client.data_object.create({}, "Crate", TWO)
+        holds = [{"beacon": f"weaviate://localhost/{target}"} for target in (f"Order/{ONE}", f"Crate/{TWO}")]
+        client.data_object.create({"boxes": [{"label": "a", "lines": [TEA]}], "holds": holds}, "Crate", ONE)
+        return generated_module(tmp_path / "crated_shop.py", {"classes": [ORDER, crate]})
+
+    def test_a_selected_field_does_not_stand_for_a_deeper_one_of_its_name(self, client, crate):
+        kind = crate.Crate
+        found = client.query.get(kind, [kind.boxes.label, kind.boxes.lines.remark]).with_where(kind.uuid == ONE).first()
+        found.boxes.append(found.boxes[0])
+
+        with pytest.raises(ValueError, match=r"would erase lines\.label\. "):
+            client.data_object.update(found)
+
+    def test_an_update_does_not_erase_the_references_to_an_unselected_class(self, client, crate):
+        kind = crate.Crate
+        found = client.query.get(kind, [kind.holds.on(crate.Order).code]).with_where(kind.uuid == ONE).first()
+        found.holds.append(found.holds[0])
+
+        with pytest.raises(ValueError, match=r"would erase Crate\. "):
+            client.data_object.update(found)
