@@ -33,7 +33,9 @@ def pytest_addoption(parser):
 
 
 def pytest_configure(config):
-    config.args = config.option.file_or_dir or SETTINGS["subjects"][config.option.subject]["tests"]
+    subject = SETTINGS["subjects"][config.option.subject]
+    config.args = config.option.file_or_dir or subject["tests"]
+    config.option.keyword = config.option.keyword or subject.get("keywords", "")
 
 
 class Trials:
