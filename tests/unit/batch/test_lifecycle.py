@@ -35,7 +35,7 @@ def server_of(*behaviours):
     rest = list(behaviours)
 
     def behave(exchange):
-        if "openid" in exchange.line:
+        if "openid" in exchange.line or "/grpc-web/" in exchange.line:
             return respond(status=404)(exchange)
         if "/batch/" not in exchange.line:
             return respond(b'{"version":"1.39.0"}')(exchange)
@@ -115,7 +115,10 @@ def test_ctrl_c_ends_an_asyncio_batch_with_an_account():
         press_ctrl_c(process)
         output, errors = process.communicate(timeout=50)  # the client's own timeout is 60 s
 
-    assert (output, errors) == ("5 5 10\ninterrupted\n", "")
+    assert output == "5 5 10\ninterrupted\n"
+    assert errors == (
+        "Vector searches may miss objects of Article: call schema.repair_index('Article'). A batch was cut off\n"
+    )
 
 
 @pytest.mark.tools

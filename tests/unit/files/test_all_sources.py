@@ -44,6 +44,11 @@ def tables(draw):
     return [{name: draw(values) for name, values in cells.items()} for _ in range(draw(st.integers(1, 6)))]
 
 
+def options_for(form):
+    """Keep the cells of CSV as texts. A drawn text such as "1" would give a new property another type."""
+    return {"detect_types": False} if form == "csv" else {}
+
+
 def expected_objects(rows, form, has_class):
     """Without a class, CSV has only strings, and Excel has no lists."""
     found = {}
@@ -71,7 +76,7 @@ def test_a_random_table_gives_the_same_objects_from_every_source(books, rows, ha
             books.create(**{name: kind for name, kind, _ in COLUMNS.values()})
         expected = expected_objects(rows, form, has_class)
 
-        result = books.load(written(rows, form, books.folder))
+        result = books.load(written(rows, form, books.folder), **options_for(form))
 
         objects = books.objects()
         found = [(item["properties"], item.get("vector")) for item in objects.values()]
@@ -97,7 +102,9 @@ def assert_that_updates_give(objects, books, rows, form, has_class):
     books.client.schema.delete_all()
     if has_class:
         books.create(**types)
-    created = books.client.batch.update_objects("Book", written(rows, form, books.folder), upsert=True)
+    created = books.client.batch.update_objects(
+        "Book", written(rows, form, books.folder), upsert=True, **options_for(form)
+    )
     assert (created.created, books.contents()) == (len(rows), wanted), form
 
 
