@@ -162,12 +162,15 @@ def test_a_pattern_saves_classes_that_the_key_may_not_list(admin, backup_id):
 def test_a_role_for_a_pattern_needs_the_name_of_a_migrated_class(admin, backup_id):
     admin.data_object.create({"n": "1"}, "AuditLog")
     migrate(admin, "AuditLog", "int")
-    job = user_with(admin, Permissions.backups("Audit*Log") + Permissions.classes("*", read=True))
+    permissions = Permissions.backups("Audit*Log") + Permissions.classes("*", read=True)
+    job = user_with(admin, permissions)
 
     with pytest.raises(UnexpectedStatusCodeException, match="AuditLog_v2") as caught:
         save(job, backup_id, include_classes="Audit*Log")
 
     assert caught.value.status_code == 403
+    job = user_with(admin, permissions + Permissions.backups("AuditLog_v2"))
+    assert save(job, backup_id, include_classes="Audit*Log") == ["AuditLog_v2"]
 
 
 @pytest.mark.starts_server("1.39")
