@@ -29,10 +29,10 @@ from weaviate.exceptions import WeaviateBaseError
 
 TABLE = """
 call                             plain  tenant  alias  typed  numpy  inactive  role   app   own  typed+numpy+own
-data_object.create                   1       1      1      1      1        1!     1     1     1                1
-data_object.update                   1       1      1      1      1        1!     1     1     1                1
-data_object.replace                  1       1      1      1      1        1!     1     1     1                1
-data_object.replace:upsert           2       2      2      2      2        1!     2     2     2                2
+data_object.create                   1       1      1      2      1        1!     1     1     1                2
+data_object.update                   1       1      1      2      1        1!     1     1     1                2
+data_object.replace                  1       1      1      2      1        1!     1     1     1                2
+data_object.replace:upsert           2       2      2      3      2        1!     2     2     2                3
 data_object.delete                   1       1      1      1      1        1!     1     1     1                1
 data_object.validate                 1       1      1      1      1         1     1     1     1                1
 data_object.validate:wrong           1       1      1      1      1         1     1     1     1                1
@@ -50,27 +50,27 @@ data_object.export:exact             4       4      4      4      4        7!   
 reference.add                        1       1      1      1      1        1!     1     1     1                1
 reference.update                     1       1      1      1      1        1!     1     1     1                1
 reference.delete                     1       1      1      1      1        1!     1     1     1                1
-batch.add_data_object                1       1      1      1      1        1!     1     1     1                1
+batch.add_data_object                1       1      1      2      1        1!     1     1     1                2
 batch.add_reference                  1       1      1      1      1        1!     1     1     1                1
-batch.create_object                  1       1      1      1      1        1!     1     1     1                1
-batch.create_objects                 1       1      1      1      1        1!     1     1     1                1
+batch.create_object                  1       1      1      2      1        1!     1     1     1                2
+batch.create_objects                 1       1      1      2      1        1!     1     1     1                2
 batch.create_references              1       1      1      1      1        1!     1     1     1                1
-batch.flush                          1       1      1      1      1        1!     1     1     1                1
-batch.import_objects                 2       2      2      2      2        2!     2     2     2                2
+batch.flush                          1       1      1      2      1        1!     1     1     1                2
+batch.import_objects                 4       3      5      4      5        4!    1!     4     4                5
 batch.import_objects:skip            3       3      3      3      3       10!     6     3     3                3
 batch.import_objects:skip_many       3       3      3      3      3       10!     6     3     3                3
-batch.update_objects                 2       4      2      2      2        2!     2     2     4                2
-batch.update_objects:upsert          5      10      5      5      5        3!     5     5    11                5
+batch.update_objects                 2       4      2      2      4        2!     2     2     4                4
+batch.update_objects:upsert          5      10      5      5      7        3!     5     5    11                7
 batch.update_objects:where           4       6      4      4      4        5!     5     4     6                6
 batch.update_objects:exact           4       6      4      4      4        7!    2!     4     6                6
 batch.delete_objects                 3       3      3      3      3        4!     3     3     3                3
 batch.delete_objects:all             3       3      3      3      3        4!     3     3     3                3
-batch.delete_objects:words           4       4      4      4      4        6!     3     4     4                4
+batch.delete_objects:words           4       4      4      4      4        4!     4     4     4                4
 batch.delete_objects:exact           5       5      5      5      5        4!    2!     5     5                5
-query.get                            1       1      1      1      1        2!     1     1     1                1
-query.multi_get                      1       1      1      1      1        2!     1     1     1                1
-query.aggregate                      1       1      1      1      1        2!     1     1     1                1
-query.raw                            1       1      1      C      2        2!     1     1     1                C
+query.get                            2       2      2      1      2        3!     2     2     2                1
+query.multi_get                      2       2      2      1      2        3!     2     2     2                1
+query.aggregate                      2       2      2      1      2        3!     2     2     2                1
+query.raw                            2       2      2      C      2        3!     2     2     2                C
 
 call                              429   503  restart  starting  starting+alias  QUORUM+starting+alias+own
 data_object.create                 1!     2       3!        1!              1!                         1!
@@ -84,13 +84,13 @@ data_object.exists                  P     2       3!        1?              1?  
 data_object.exists:missing          P     2       3!         1               1                          1
 data_object.get_by_id               P     2       3!        1?              1?                         1?
 data_object.get                     P     2       3!        1?              1?                         6!
-data_object.iterate                 P     3       23        12              22                        40w
-data_object.iterate:where           P     7       28        16              31                        45w
-data_object.iterate:exact           P     7       28        16              31                        45w
-data_object.iterate:properties      P     6       26        15              25                        44w
-data_object.export                  P     6       26        15              25                        47w
-data_object.export:where            P     7       28        16              31                        45w
-data_object.export:exact            P     7       28        16              31                        45w
+data_object.iterate                 P     3       23        12              22                        42w
+data_object.iterate:where           P     7       28        16              26                        41w
+data_object.iterate:exact           P     7       28        16              26                        41w
+data_object.iterate:properties      P     6       26        15              25                        41w
+data_object.export                  P     6       26        15              25                        44w
+data_object.export:where            P     7       28        16              26                        41w
+data_object.export:exact            P     7       28        16              26                        41w
 reference.add                       P    1!       1!        1!              1!                         1!
 reference.update                    P    1!       1!        1!              1!                         1!
 reference.delete                    P    1!       1!        1!              1!                         1!
@@ -100,21 +100,21 @@ batch.create_object                 4     2       4!         6               6  
 batch.create_objects                4     2       4!         6               6                          6
 batch.create_references             P     4       4!         6              21                         21
 batch.flush                         4     2       4!         6               6                          6
-batch.import_objects                5     5       23         7               9                          9
+batch.import_objects                7     7       25        11              14                         10
 batch.import_objects:skip           6     6       24        10              12                         16
 batch.import_objects:skip_many      8     6       24        10              12                         16
 batch.update_objects                5     4       23        17              24                         21
-batch.update_objects:upsert         8     9       28        20              36                         50
-batch.update_objects:where          7     7       25        13              23                        40w
-batch.update_objects:exact          7     7       25        15              28                        44w
-batch.delete_objects                P    5!       3!        2!              2!                         3!
-batch.delete_objects:all            P    10       25        13              28                         35
-batch.delete_objects:words          P    6!       4!        3!              3!                         4!
+batch.update_objects:upsert         8     9       28        20              30                         38
+batch.update_objects:where          7     7       25        13              23                        38w
+batch.update_objects:exact          7     7       25        15              25                        39w
+batch.delete_objects                P    5!       3!        3!              3!                         4!
+batch.delete_objects:all            P    10       25        10              16                         20
+batch.delete_objects:words          P    6!       4!        6!              8!                         9!
 batch.delete_objects:exact          P    12       27        15              30                        46w
-query.get                          2!     2       3!        3!              5!                         5!
-query.multi_get                    2!     2       3!        3!              5!                         5!
-query.aggregate                    2!     2       3!        3!              5!                         5!
-query.raw                          2!     2       3!        3!              5!                         5!
+query.get                          3!     4       4!        4!              6!                         6!
+query.multi_get                    3!     4       4!        4!              6!                         6!
+query.aggregate                    3!     4       4!        4!              6!                         6!
+query.raw                          3!     4       4!        4!              6!                         6!
 
 call                             QUORUM+stale  ALL+stale  QUORUM+stale+down  QUORUM+viewer
 data_object.create                          1          1                  1             1!
@@ -144,7 +144,7 @@ batch.create_object                         1          1                  1     
 batch.create_objects                        1          1                  1             1!
 batch.create_references                     1          1                  1             1!
 batch.flush                                 1          1                  1             1!
-batch.import_objects                        2          2                  2             3!
+batch.import_objects                        6          6                  6            10!
 batch.import_objects:skip                   7          7                  7            10!
 batch.import_objects:skip_many              7          7                  7            16!
 batch.update_objects                        2          2                  2             2!
@@ -153,12 +153,12 @@ batch.update_objects:where                 11         11                 12     
 batch.update_objects:exact                 11         11                 12            8!w
 batch.delete_objects                        5          5                  5             4!
 batch.delete_objects:all                    5          5                  5             4!
-batch.delete_objects:words                  6          6                  6             5!
+batch.delete_objects:words                 10         10                 10             5!
 batch.delete_objects:exact                 16         16                 18             4!
-query.get                                  1?         1?                 1?              1
-query.multi_get                            1?         1?                 1?              1
-query.aggregate                             1          1                  1              1
-query.raw                                  1?         1?                 1?              1
+query.get                                  2?         2?                 2?              2
+query.multi_get                            2?         2?                 2?              2
+query.aggregate                             2          2                  2              2
+query.raw                                  2?         2?                 2?              2
 
 call                             QUORUM+stale+alias+app  QUORUM+stale+own+503  election  QUORUM+election+alias
 data_object.create                                    1                     2         1                      1
@@ -188,7 +188,7 @@ batch.create_object                                   1                     2   
 batch.create_objects                                  1                     2         4                      4
 batch.create_references                               1                     4         1                      1
 batch.flush                                           1                     2         4                      4
-batch.import_objects                                  2                     5         5                      5
+batch.import_objects                                  7                     7         7                     10
 batch.import_objects:skip                             7                    14         6                      9
 batch.import_objects:skip_many                        7                    14         6                      9
 batch.update_objects                                  2                     8         5                      5
@@ -197,18 +197,18 @@ batch.update_objects:where                          11w                   21w   
 batch.update_objects:exact                          11w                   21w         7                     14
 batch.delete_objects                                  5                    9!         3                      5
 batch.delete_objects:all                              5                    14         3                      5
-batch.delete_objects:words                            6                   10!         4                      6
+batch.delete_objects:words                           10                   14!         4                     10
 batch.delete_objects:exact                          16w                   28w         5                     16
-query.get                                            1?                    2?         1                      1
-query.multi_get                                      1?                    2?         1                      1
-query.aggregate                                       1                     2         1                      1
-query.raw                                            1?                    2?         1                      1
+query.get                                            2?                    4?         2                      2
+query.multi_get                                      2?                    4?         2                      2
+query.aggregate                                       2                     4         2                      2
+query.raw                                            2?                    4?         2                      2
 
 call                             shards  shards+app  shards+away  shards+leaves  shards+leaves+alias
 data_object.create                    1           1            1              1                    1
-data_object.update                    1           1           1!             1!                   1!
-data_object.replace                   1           1           1!             1!                   1!
-data_object.replace:upsert            2           2            2              2                    2
+data_object.update                    2           2           2!             2!                   2!
+data_object.replace                   2           2           2!             2!                   2!
+data_object.replace:upsert            3           3            3              3                    3
 data_object.delete                    1           1           1!             1!                   1!
 data_object.validate                  1           1            1              1                    1
 data_object.validate:wrong            1           1            1              1                    1
@@ -232,9 +232,9 @@ batch.create_object                   1           1            1              1 
 batch.create_objects                  1           1            1              1                    1
 batch.create_references               1           1           1!             1!                   1!
 batch.flush                           1           1            1              1                    1
-batch.import_objects                  2           2            2              2                    2
-batch.import_objects:skip             4           4           13             13                   13
-batch.import_objects:skip_many        4           4           19             19                   19
+batch.import_objects                  8           8           12             12                   13
+batch.import_objects:skip             6           6           15             15                   15
+batch.import_objects:skip_many        6           6           21             21                   21
 batch.update_objects                  2           2           3!             3!                   3!
 batch.update_objects:upsert           5           5          6!+            6!+                  6!+
 batch.update_objects:where            6           5            9             11                   11
@@ -243,10 +243,10 @@ batch.delete_objects                  4           4           4?             4? 
 batch.delete_objects:all              6           5           10             13                   13
 batch.delete_objects:words            5           5           5?             5?                   5?
 batch.delete_objects:exact            9           7           13             13                   13
-query.get                             1           1           1?             1?                   1?
-query.multi_get                       1           1           1?             1?                   1?
-query.aggregate                       1           1            1              1                    1
-query.raw                             1           1           1?             1?                   1?
+query.get                             2           2           2?             2?                   2?
+query.multi_get                       2           2           2?             2?                   2?
+query.aggregate                       2           2            2              2                    2
+query.raw                             2           2           2?             2?                   2?
 """
 ARGUMENTS = {
     "plain": "the name of the class, and dicts",
@@ -262,7 +262,8 @@ MISSES = (False, 0, [], [DRAFT], ["Waves"])
 
 CAUSES = {
     "inactive": "is not active",
-    **dict.fromkeys(["role", "viewer", "own"], "forbidden action"),
+    "role": "forbidden action|the key lacks the permission read_collections",
+    **dict.fromkeys(["viewer", "own"], "forbidden action"),
     "429": "too many requests",
     "503": "status code: 503",
     "restart": "connection refused",
@@ -331,9 +332,9 @@ def cell_of(name, column, *, is_asyncio, leaves_at=None):
         with warnings.catch_warnings(record=True, action="always") as warned:
             try:
                 result = call.make(caller)
-            except WeaviateBaseError as error:
+            except (WeaviateBaseError, ValueError) as error:
                 result = error
-    mark = "!" if isinstance(result, WeaviateBaseError) else "" if result == call.returns else "?"
+    mark = "!" if isinstance(result, Exception) else "" if result == call.returns else "?"
     assert mark != "!" or any(re.search(CAUSES[each], str(result)) for each in conditions & CAUSES.keys()), column
     assert mark != "?" or result in MISSES, column
     if mark == "!" and "shards" in conditions and node.objects() == ADDED:

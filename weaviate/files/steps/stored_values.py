@@ -151,7 +151,12 @@ class StoredValues:
         if self._look_up.level_for(destination):
             return Found({}, set(uuids))
         pager = Pager(destination.class_name, destination.tenant, _PAGE_SIZE, vectors=self._look_up.listed_vectors)
-        listed = yield from pager.listed(sorted(set(uuids)), "vector" if self._vectors else None)
+        try:
+            listed = yield from pager.listed(sorted(set(uuids)), "vector" if self._vectors else None)
+        except WeaviateBaseError as error:
+            if destination.tenant is None or getattr(error, "status_code", None) != 403:
+                raise
+            return Found({}, set(uuids))  # a list needs the permission for all tenants, a read by uuid only for one
         return Found({item["id"]: item for item in listed}, set())
 
 
