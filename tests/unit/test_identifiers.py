@@ -72,6 +72,8 @@ def test_a_request_has_the_shape_of_its_call(call, text):
         assert transport.requests  # what came back is of no interest here
 
     for request in transport.requests:
+        if call == "class to delete" and (request.method, request.target) == ("GET", "/v1/schema"):
+            continue  # the search for a class whose name differs only in case
         assert request.target.isascii()
         found, _, query = request.target.partition("?")
         assert not any(mark in found for mark in "#\\ ")
