@@ -134,7 +134,12 @@ class StoredValues:
         """Read by the REST API, which needs fewer permissions than GraphQL. Its lists come from one replica."""
         if self._level:
             return Found({}, set(uuids))
-        listed = yield from self._look_up.listed(self._destination, uuids, "vector" if self._vectors else None)
+        try:
+            listed = yield from self._look_up.listed(self._destination, uuids, "vector" if self._vectors else None)
+        except WeaviateBaseError as error:
+            if self._destination.tenant is None or getattr(error, "status_code", None) != 403:
+                raise
+            return Found({}, set(uuids))  # a list needs the permission for all tenants, a read by uuid only for one
         return Found(listed, set())
 
 
