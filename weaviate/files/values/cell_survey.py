@@ -22,6 +22,7 @@ from weaviate.files.values.conversions import (
     NUMBER_TYPES,
     PLACEHOLDER,
     is_bracketed,
+    read_plain_cells,
     read_structure,
     shortened,
 )
@@ -282,7 +283,11 @@ class CellSurvey:
             self._narrow_sheet(filled)
         texts = list(map(str.strip, filled))
         distinct = set(texts)
-        self._tests = {name: test for name, test in self._tests.items() if all(map(test, distinct))}
+        self._tests = {
+            name: test
+            for name, test in self._tests.items()
+            if (name == "date" and read_plain_cells(distinct, name, None)) or all(map(test, distinct))
+        }
         if "," in self._number_marks:
             with_commas = [] if are_plain else [text for text in texts if "," in text]
             self._surplus_of_commas += 2 * len(with_commas) - len(texts)

@@ -10,12 +10,15 @@ import re
 from contextlib import suppress
 from enum import Enum, auto
 from functools import lru_cache
+from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import rfc3339
-from weaviate.files.values.cell_formats import TypedCell
+from weaviate.files.values.cell_formats import TypedCell, digit_shapes
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
 
 _INSTANT = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)", re.ASCII)
-_ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d", re.ASCII)
 _DAY_AND_TIME = re.compile(r"(.*?\d{4}|\d{4}\S*?)(?:[T,]?\s*(\d\d?:\d\d.*))?", re.IGNORECASE)
 _TIME = re.compile(r"(\d\d?)(:\d\d)(:\d\d)?(?:\.(\d+))?\s*([AP]M)?\s*(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?", re.IGNORECASE)
 _ISO = re.compile(r"(?:\d{4}-\d\d-\d\d|\d{8}|\d{4}-?W\d\d(?:-?\d)?)(?:[Tt _]\d\d.*)?", re.ASCII)
@@ -59,17 +62,12 @@ def is_instant(text: str) -> bool:
     return True
 
 
-@lru_cache(2**13)
-def _is_valid_day(text: str) -> bool:
-    try:
-        return bool(_ISO_DAY.fullmatch(text) and datetime.date.fromisoformat(text))
-    except ValueError:
-        return False
-
-
 def is_iso_day(text: str) -> bool:
     """Return True for a valid date such as 2024-03-25."""
-    return len(text) == 10 and _is_valid_day(text)
+    try:
+        return len(text) == 10 and text[4] == text[7] == "-" and bool(datetime.date.fromisoformat(text))
+    except ValueError:
+        return False
 
 
 def needs_order(text: str) -> bool:
@@ -160,6 +158,16 @@ def read_date(cell: str, order: str | None = None, form: str | None = None) -> s
         with suppress(ValueError):
             return _with_zone(datetime.datetime.fromisoformat(text))
     return _read_parts(text, order)
+
+
+def read_plain_dates(cells: Collection[str]) -> list[str]:
+    """Convert ISO dates without a time zone all at once. Raises `ValueError` if one needs `read_date`."""
+    shapes = digit_shapes(cells)
+    if shapes == {"0000-00-00"} and all(map(datetime.date.fromisoformat, cells)):
+        return [f"{cell}T00:00:00+00:00" for cell in cells]
+    if shapes <= {"0000-00-00 00:00:00", "0000-00-00T00:00:00"}:
+        return list(map(_with_zone, map(datetime.datetime.fromisoformat, cells)))
+    raise ValueError("not plain")
 
 
 def _read_parts(text: str, order: str | None) -> str:
