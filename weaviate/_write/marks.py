@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import datetime
 import re
+from itertools import chain
 from typing import TYPE_CHECKING, Any, cast
 
 import orjson
@@ -16,7 +17,7 @@ from weaviate.connect.encoding import encode_json
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Iterable, Mapping, Sequence
 
 ALWAYS = 1 << 0
 TYPED = 1 << 1  # the call has a typed class or a typed object
@@ -58,6 +59,21 @@ def marks_of(values: Mapping[str, Any], vector: Any) -> int:
     if vector is not None and _may_have_rows(vector):
         marks |= ROWS
     return marks
+
+
+def marks_of_many(entries: Sequence[tuple[Any, str, Any]]) -> int:
+    """Return the marks that any of several writes may have, in far less time than `marks_of` takes for each.
+
+    An entry has the properties, the uuid and the vector of a write. The properties of a failed one are no dict.
+    """
+    rows: list[dict[str, Any]] = [values for values, _, _ in entries if values.__class__ is dict]
+    names = dict.fromkeys(set[str]().union(*rows), False)
+    try:
+        marks = marks_of(names, None) | marks_of_values(chain.from_iterable(map(dict[str, Any].values, rows)))
+    except (RecursionError, TypeError):
+        return ~0
+    may_have_rows = any(_may_have_rows(vector) for _, _, vector in entries if vector is not None)
+    return marks | ROWS if may_have_rows else marks
 
 
 def marks_of_values(values: Iterable[Any]) -> int:

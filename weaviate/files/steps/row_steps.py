@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate._core.terminal import progress_bar
 from weaviate._core.uuids import PackedUuids
 from weaviate._write import rules
-from weaviate._write.marks import READ
+from weaviate._write.marks import READ, marks_of_many
 from weaviate._write.write import Target, Write, model_of
 from weaviate.data.queued_writes import uuid_in
 from weaviate.files.import_report import ROW_ERRORS
@@ -171,6 +171,8 @@ def _marked_rows(read: ReadPart) -> Iterator[tuple[int, Write]]:
     if request.patches:
         return
     items = read.part.items
+    if {dict}.issuperset(map(type, items)) and not marks_of_many(read.entries) & rules.triggers_of("import"):
+        return
     for position, (values, uuid, vector) in enumerate(read.entries):
         if values.__class__ is dict:
             item: Any = items[position] if items else None
