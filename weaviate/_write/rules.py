@@ -75,6 +75,11 @@ def triggers_of(kind: Kind) -> int:
     return triggers
 
 
+@lru_cache
+def _rules_for(kind: Kind, marks: int) -> list[Rule]:
+    return [rule for rule in RULES if rule.triggers & marks and kind in rule.kinds]
+
+
 def marked(kind: Kind, model: object, uuid: str | None, properties: Any, vector: Any, given: object) -> Write | None:
     """Return the write if a rule may apply to it, and otherwise None. No request is sent.
 
@@ -92,8 +97,8 @@ def marked(kind: Kind, model: object, uuid: str | None, properties: Any, vector:
 
 def check(target: Target, write: Write) -> Flow[None]:
     """Run the rules on a write, which they may correct. Raises `Refusal`."""
-    for rule in RULES:
-        if rule.triggers & write.marks and target.kind in rule.kinds and rule.name not in target.connection.accepted:
+    for rule in _rules_for(target.kind, write.marks):
+        if rule.name not in target.connection.accepted:
             try:
                 yield from rule.run(target, write)
             except Refusal as error:

@@ -223,7 +223,7 @@ def _send_whole_floats_as_ints(_: Target, write: Write) -> Flow[None]:
     yield from ()
     write.values = dict(write.values)
     for name, value in write.values.items():
-        if marks.marks_of_values([value]) & marks.WHOLE_FLOAT:
+        if value.__class__ not in {str, int, bool} and marks.marks_of_values([value]) & marks.WHOLE_FLOAT:
             write.values[name] = _with_ints(marks.plain(value))
 
 

@@ -210,7 +210,7 @@ def encode_json(value: Any, name: str) -> bytes:
         body = orjson.dumps(value, _plain, _OPTIONS)
     except TypeError:  # orjson also rejects valid JSON: integers over 64 bits, and keys of subclasses of str
         return _encode_slowly(value, name)
-    if b"null" in body:
+    if body.find(b"null") >= 0:  # `in` is slower, because it first tries to convert to an int
         _refuse_non_finite(value, name)
     return body
 
