@@ -195,3 +195,17 @@ def test_a_schema_creates_only_the_classes_that_the_import_needs(books):
     books.load([{"title": "Tides"}], schema=schema)
 
     assert {item["class"] for item in books.client.schema.get()["classes"]} == {"Author", "Book"}
+
+
+@pytest.mark.parametrize("name", ["Headphones", "Halifax", "smartphone_sales", "Zippers", "HEADPHONES"])
+def test_a_code_inside_a_word_leaves_a_column_of_numbers_a_number(books, name):
+    books.load(books.file("a.csv", f"{name}\n12\n"))
+
+    assert list(books.types().values()) == ["number"]
+
+
+@pytest.mark.parametrize("name", ["homePhone", "HOME_PHONE", "Telephone", "Fax No", "billingzipcode", "itemSKU"])
+def test_a_column_that_is_named_for_a_code_stays_a_text(books, name):
+    books.load(books.file("a.csv", f"{name}\n12\n"))
+
+    assert list(books.types().values()) == ["text"]

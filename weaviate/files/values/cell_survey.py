@@ -45,11 +45,11 @@ Example: TypeAlias = tuple[int, str]
 """The number of a line, or 0 outside CSV and Excel files, and a cell in it."""
 
 _CODE_COLUMN = re.compile(
-    r"zip|postal|postcode|plz|phone|(?-i:(?<![A-Za-z])mobile|Mobile|(?<![A-Z])MOBILE)|fax|isbn|iban|\bean|sku|barcode"
-    r"|\btel(?![a-z])|telefon|\bssn",
+    r"(?-i:(?<![A-Za-z])|(?<=[a-z])(?=[A-Z])|(?=[A-Z][a-z]))(?:zip(?!p)|(?:tele|cell)?(?:phone|fax)|mobile|iban|sku)"
+    r"|zipcode|postal|postcode|plz|phonenum|isbn|\bean|barcode|\btel(?![a-z])|telefon|\bssn",
     re.IGNORECASE,
 )
-"""Matches the names of columns that hold codes, such as zip or phone. Their digit strings stay text."""
+"""Matches the names of columns that hold codes, such as homePhone, but not Headphones. Their digits stay text."""
 
 _VERSION_COLUMN = re.compile(r"(?<!con)version", re.IGNORECASE)
 """Matches the names of columns in which 3.10 is no number, but not Conversions."""
