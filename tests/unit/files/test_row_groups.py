@@ -7,6 +7,9 @@ import pandas as pd
 import pytest
 
 import weaviate
+from weaviate.files.import_report import RecordError
+from weaviate.files.rows import Layout, Part
+from weaviate.files.sources.base_source import Source
 from weaviate.util import generate_uuid5
 
 
@@ -51,3 +54,16 @@ def test_rows_before_the_end_of_an_async_generator_are_counted(error, stored):
     result = asyncio.run(load())
 
     assert (result.read, result.stored, len(result.failed)) == (5, stored, 5 - stored)
+
+
+def test_a_row_that_its_source_could_not_read_fails_beside_a_function(books):
+    class DamagedSource(Source):
+        layout = Layout()
+
+        def parts(self, size, vectors):
+            yield Part([{"title": "Tides"}, RecordError("damaged", "x"), {"title": "Waves"}])
+
+    result = books.load(DamagedSource(), vector=lambda _: [0.5, 1.5])
+
+    assert [(item.index, item.reason.endswith("damaged")) for item in result.failed] == [(1, True)]
+    assert books.column("title") == ["Tides", "Waves"]
