@@ -99,7 +99,6 @@ def test_a_row_of_units_is_stored_on_request(books):
     "content",
     [
         "name,qty\nSalt,some\nTea,2\nRice,3\n",
-        "qty,price\nNA,NA\n1,2\n3,4\n",
         "qty,price\n<1,?\n1,2\n3,4\n",
         "qty,price\nsome,5\n1,2\n3,4\n",
         "code\nA\n1\n2\n",
@@ -270,3 +269,21 @@ def test_only_a_byte_order_mark_wins_over_the_given_encoding(books, saved, given
     books.load(books.file("a.csv", "一,b\n".encode(saved)), encoding=given, columns=["name", "code"])
 
     assert stored(books) == [{"name": "一", "code": "b"}]
+
+
+@pytest.mark.parametrize("has_class", [True, False])
+def test_a_row_whose_cells_all_stand_for_no_value_is_skipped(books, has_class):
+    if has_class:
+        books.create(year="int", title="text", price="number")
+    path = books.file("a.csv", "year,title,price\n2020,Tides,2.5\n-,,NA\n,,-\n,-,-\n2021,Waves,3.5\n")
+
+    result = books.load(path, vector=[[1.0, 2.0]] * 3)
+
+    assert result.skipped_rows == ((3, "no values"), (4, "no values"))
+    assert sorted(item["properties"]["title"] for item in books.objects().values()) == ["-", "Tides", "Waves"]
+
+
+def test_a_first_row_of_missing_values_is_not_taken_for_units(books):
+    result = books.load(books.file("a.csv", "qty,price\nNA,NA\n1,2\n3,4\n"))
+
+    assert (result.stored, result.skipped_rows) == (2, ((2, "no values"),))

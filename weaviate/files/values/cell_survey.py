@@ -21,6 +21,7 @@ from weaviate.files.values.conversions import (
     NO_VALUES,
     NUMBER_TYPES,
     PLACEHOLDER,
+    TEXT_TYPES,
     is_bracketed,
     read_plain_cells,
     read_structure,
@@ -150,6 +151,11 @@ class CellSurvey:
     def is_date(self) -> bool:
         """Return True if the column is read as dates, or may be."""
         return self._data_type == "date" or "date" in self._tests
+
+    @property
+    def is_text(self) -> bool:
+        """Return True if the column stores its cells as they are, also those such as "-" and "NA"."""
+        return (self._data_type or self.data_type(min(self._number_marks, default="."))) in TEXT_TYPES
 
     @property
     def placeholder(self) -> Example | None:
