@@ -363,7 +363,9 @@ def _is_total(row: Line, above: Line, read_rows: Callable[[], Iterable[Line]]) -
         return bool(_columns_with_sums(row, read_rows))
     lacks_label = not cells[0].strip() and bool(above[1][0].strip())
     stands_out = _count_filled(cells) > 1 or _has_gap(above, row)  # one number may be a sum by chance
-    return lacks_label and stands_out and len(_columns_with_sums(row, read_rows)) == _count_filled(cells)
+    numbers = sum(1 for cell in cells if _number(cell, ".") or _number(cell, ","))
+    # The sums take another pass over the file, so they come last.
+    return lacks_label and stands_out and _count_filled(cells) == numbers == len(_columns_with_sums(row, read_rows))
 
 
 def _is_called_total(cells: Sequence[str]) -> bool:
