@@ -66,6 +66,10 @@ def test_the_client_loads_no_http_library_before_it_has_a_server():
     )
 
 
+def test_the_code_for_imports_loads_neither_graphql_nor_numpy():
+    assert loaded("import weaviate.files.jobs.job_runs") & {"graphql", "numpy"} == set()
+
+
 @pytest.mark.tools
 def test_a_client_over_http_loads_its_engine_alone():
     from tests.support.loopback import Loopback, respond
