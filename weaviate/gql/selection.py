@@ -13,7 +13,7 @@ from graphql.language import FieldNode, InlineFragmentNode, OperationDefinitionN
 from weaviate._core.hints import did_you_mean, with_regeneration
 from weaviate.exceptions import AdditionalPropertiesException, QueryAttributeError, QueryTypeError, QueryValueError
 from weaviate.gql.argument_checker import json_value, wrong_type
-from weaviate.gql.document import argument_node, checked_name, field_node, fragment_node, print_node, selections
+from weaviate.gql.document import argument_node, checked_name, field_node, fragment_node, key_of, print_node, selections
 from weaviate.types import is_list, is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
@@ -226,6 +226,10 @@ class AdditionalSelection:
     def add_node(self, node: SelectionNode) -> None:
         """Add a field such as `generate` or `rerank`, which may also be combined with `AdditionalProperties`."""
         self._nodes.append(node)
+
+    def remove(self, key: str) -> None:
+        """Remove the fields that have this key in the answer."""
+        self._nodes = [node for node in self._nodes if not (isinstance(node, FieldNode) and key_of(node) == key)]
 
     def copy(self) -> AdditionalSelection:
         """Return an independent copy."""

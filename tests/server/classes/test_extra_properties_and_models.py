@@ -68,15 +68,25 @@ def test_no_paid_call_is_repeated(reader, notes, providers, with_clauses, expect
     assert [extra_properties(hit) for hit in hits] == [METADATA, METADATA]
 
 
-@pytest.mark.parametrize("selects_all", [False, True])
-def test_a_grouped_task_gets_the_keys_unless_it_lists_its_properties(reader, notes, selects_all):
-    def prompt(properties):
-        query = reader.query.get(notes).with_bm25("sea").with_generate(None, "Sum up", properties)
-        hits = (query.with_all_properties() if selects_all else query).do()
-        return hits[0].additional.generate.grouped  # the stand-in answers with its prompt
+def prompt_of(query):
+    return query.with_bm25("sea").do()[0].additional.generate.grouped  # the stand-in answers with its prompt
 
-    assert '"owner":"ada"' in prompt(None)
-    assert "ada" not in prompt([notes.text])
+
+@pytest.mark.parametrize("properties", [None, []])
+def test_a_grouped_task_gets_only_the_declared_properties(reader, notes, properties):
+    prompt = prompt_of(reader.query.get(notes).with_generate(None, "Sum up", properties))
+
+    assert "sea one" in prompt
+    assert "ada" not in prompt
+
+
+def test_a_grouped_task_gets_the_keys_that_the_query_selects_or_lists(reader, notes):
+    query = reader.query.get(notes)
+
+    assert '"owner":"ada"' in prompt_of(query.copy().with_generate(None, "Sum up").with_all_properties())
+    assert '"owner":"ada"' in prompt_of(query.copy().with_all_properties().with_generate(None, "Sum up"))
+    assert '"owner":"ada"' in prompt_of(query.copy().with_generate(None, "Sum up", ["owner"]))
+    assert "ada" not in prompt_of(query.copy().with_generate(None, "Sum up", [notes.text]).with_all_properties())
 
 
 @pytest.mark.parametrize(("listed", "last_word"), [({}, "north"), ({"properties": ["text"]}, "sea")])
