@@ -11,6 +11,7 @@ from weaviate.types import is_mapping
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
+    from weaviate.classes.property_paths import Selectable
     from weaviate.types import AnyDict
 
 
@@ -21,10 +22,15 @@ class Condition(Generic[R]):
     of `&` and `|` can be a filter dict.
     """
 
-    __slots__ = ("content",)
+    __slots__ = ("_sources", "content")
 
-    def __init__(self, content: dict[str, Any]) -> None:
+    def __init__(self, content: dict[str, Any], _sources: tuple[Selectable[Any], ...] = ()) -> None:
         self.content = content
+        self._sources = _sources
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Pickle only the content, because the properties would bring their typed classes along."""
+        return Condition, (self.content,)
 
     def __and__(self, other: Condition[R] | AnyDict) -> Condition[R]:
         return self._join("And", other)
@@ -44,7 +50,7 @@ class Condition(Generic[R]):
 
     def __invert__(self) -> Condition[R]:
         """Negate the filter. Servers before 1.33 reject negated filters."""
-        return Condition({"operator": "Not", "operands": [self.content]})
+        return Condition({"operator": "Not", "operands": [self.content]}, self._sources)
 
     def __bool__(self) -> NoReturn:
         raise TypeError("a filter has no truth value: join filters with & and |, each comparison in parentheses")
@@ -58,7 +64,12 @@ class Condition(Generic[R]):
                 return NotImplemented  # type: ignore[no-any-return]
             other = _from_dict(other)
         operands = [*_operands(self.content, operator), *_operands(other.content, operator)]
-        return Condition({"operator": operator, "operands": operands})
+        return Condition({"operator": operator, "operands": operands}, self._sources + other._sources)
+
+
+def sources_of(where: object) -> tuple[Selectable[Any], ...]:
+    """Return the properties from which a typed filter was built. A dict has none."""
+    return where._sources if isinstance(where, Condition) else ()  # pyright: ignore[reportPrivateUsage]
 
 
 def _operands(where: dict[str, Any], operator: str) -> list[Any]:
