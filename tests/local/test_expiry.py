@@ -146,12 +146,21 @@ def test_a_class_without_expiry_takes_one_request_for_each_query(client, caplog)
     assert sum("attempt" in each.getMessage() for each in caplog.records) == 2
 
 
-@pytest.mark.parametrize(("start", "warnings"), [("_creationTimeUnix", 0), ("_lastUpdateTimeUnix", 1)])
-def test_a_reference_from_a_batch_warns_if_a_server_would_delete_its_object_early(client, recwarn, start, warnings):
-    memory = create(client, start, DAY)
+def test_a_reference_from_a_batch_is_refused_if_a_server_would_delete_its_object_early(client):
+    memory = create(client, "_lastUpdateTimeUnix", DAY)
+    store(client, memory, range(2))
+
+    with client.batch as batch, pytest.raises(ValueError, match="too early"):
+        batch.add_reference(uuid_of(0), memory, "answers", uuid_of(1), memory)
+
+    assert not client.data_object.get_by_id(uuid_of(0), class_name=memory).answers
+
+
+def test_a_reference_from_a_batch_is_stored_if_objects_expire_by_their_creation(client):
+    memory = create(client, "_creationTimeUnix", DAY)
     store(client, memory, range(2))
 
     with client.batch as batch:
         batch.add_reference(uuid_of(0), memory, "answers", uuid_of(1), memory)
 
-    assert ["too early" in str(each.message) for each in recwarn] == [True] * warnings
+    assert len(client.data_object.get_by_id(uuid_of(0), class_name=memory).answers) == 1

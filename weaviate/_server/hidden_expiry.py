@@ -30,6 +30,9 @@ if TYPE_CHECKING:
 
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
+EARLY_WORD = "early-expiry"
+"""The word of `accept` that turns `refuse_early_expiry` off."""
+
 _SECONDS_TO_DROP = 1
 """How old a class definition may be by which the client drops an object. Many reads in a row share one lookup."""
 
@@ -171,8 +174,8 @@ def expiry_for(
     return None
 
 
-def warn_of_early_expiry(connection: BaseConnection, name: str, class_name: object) -> None:
-    """Warn once if a batch adds a cross-reference from a class that expires by its update time. Sends no request.
+def refuse_early_expiry(connection: BaseConnection, name: str, class_name: object) -> None:
+    """Raise `ValueError` for a batch's cross-reference from a class that expires by its update time. Sends nothing.
 
     The class is known from the catalog, or else from `class_name` if that is a typed class.
     """
@@ -184,8 +187,11 @@ def warn_of_early_expiry(connection: BaseConnection, name: str, class_name: obje
         ttl = TimeToLive.of(definition)
     if ttl is None or ttl.start != "_lastUpdateTimeUnix":
         return
-    if EARLY_EXPIRY.is_in(connection.apis.release) and not connection.apis.is_local_mode:  # which warns by itself
-        catalog.say_once((EARLY_EXPIRY, name), lambda: EARLY_EXPIRY.warn(name))
+    if EARLY_EXPIRY.is_in(connection.apis.release) and connection.repairs and EARLY_WORD not in connection.accepted:
+        raise ValueError(
+            f"Weaviate {EARLY_EXPIRY.about(name)} If no later write has to renew these objects, use "
+            f'client.with_options(accept=["{EARLY_WORD}"]).'
+        )
 
 
 @lru_cache(maxsize=1000)

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type
 from weaviate._server.catalog import ClassLookUp
+from weaviate._server.hidden_expiry import EARLY_WORD
 from weaviate._write import classes, exported_vectors, imported_rows, names, origins, values, vectors
 from weaviate._write.marks import ALWAYS, READ, TYPED, marks_of
 from weaviate._write.write import Refusal, Target, Write, way_to_accept
@@ -59,7 +60,7 @@ def accepted_rules(accept: Iterable[str]) -> frozenset[str]:
     if isinstance(accept, str):
         raise TypeError(f"accept must be a list, a string was given: use [{accept!r}]")
     accepted = frozenset(check_type(word, str, "a word of accept") for word in accept)
-    known = words_to_accept()
+    known = sorted([*words_to_accept(), EARLY_WORD])
     if unknown := accepted.difference(known):
         raise ValueError(f"accept takes {', '.join(known)}; {min(unknown)!r} was given")
     return accepted

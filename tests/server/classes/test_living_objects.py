@@ -224,13 +224,27 @@ def test_the_servers_duration_counts_and_not_that_of_an_older_module(client, mem
     assert count(client.query.aggregate(memory)) == len(list(client.data_object.iterate(memory))) == 60
 
 
-def test_an_aggregate_of_references_says_once_that_it_has_expired_objects(client, memory):
-    client.data_object.reference.add(uuid_of(0), "answers", uuid_of(1), memory.__collection__, memory.__collection__)
+def test_groups_by_a_reference_are_refused_only_if_they_would_have_an_expired_object(client, memory):
+    name = memory.__collection__
     query = client.query.aggregate(memory).with_group_by_filter(["answers"]).with_meta_count()
 
-    with pytest.warns(UserWarning, match="cross-references includes expired objects"):
-        assert [group.count for group in query.do()] == [1]
-    assert len(query.do()) == 1
+    client.data_object.reference.add(uuid_of(min(LIVING)), "answers", uuid_of(1), name, name)
+    assert [group.count for group in query.do()] == [1]
+
+    client.data_object.reference.add(uuid_of(0), "answers", uuid_of(1), name, name)
+    with pytest.raises(ValueError, match="the groups by answers would include 1 expired object"):
+        query.do()
+    with_expired = client.with_options(repairs=False).query.aggregate(memory).with_group_by_filter(["answers"])
+    assert [group.count for group in with_expired.with_meta_count().do()] == [2]
+
+
+def test_an_aggregate_that_selects_a_reference_counts_only_living_objects(client, memory):
+    name = memory.__collection__
+    client.data_object.reference.add(uuid_of(min(LIVING)), "answers", uuid_of(1), name, name)
+
+    answer = client.query.aggregate(name).with_meta_count().with_fields("answers { pointingTo }").do()
+
+    assert answer["data"]["Aggregate"][name][0]["meta"]["count"] == len(LIVING)
 
 
 def test_a_tenant_behind_an_alias_has_the_rule(client):
@@ -490,7 +504,7 @@ def test_the_first_read_of_a_client_without_a_startup_check_has_the_rule(real):
         assert count(client.query.aggregate(memory)) == 2
 
 
-def test_a_reference_from_a_batch_keeps_the_old_time_in_the_index_and_warns_once(real):
+def test_a_reference_from_a_batch_keeps_the_old_time_in_the_index_and_needs_consent(real):
     memory = create(real, "_lastUpdateTimeUnix", DAY)
     name = memory.__collection__
     store(real, memory, range(2))
@@ -498,9 +512,9 @@ def test_a_reference_from_a_batch_keeps_the_old_time_in_the_index_and_warns_once
     time.sleep(0.01)
 
     real.data_object.reference.add(uuid_of(0), "answers", uuid_of(1), name, name)
-    with real.batch as batch:
-        with pytest.warns(UserWarning, match=f"can delete objects of {name} too early"):
-            batch.add_reference(uuid_of(1), memory, "answers", uuid_of(0), memory)
+    with real.batch as batch, pytest.raises(ValueError, match=f"can delete objects of {name} too early.*early-expiry"):
+        batch.add_reference(uuid_of(0), memory, "answers", uuid_of(0), memory)
+    with real.with_options(accept=["early-expiry"]).batch as batch:
         batch.add_reference(uuid_of(1), memory, "answers", uuid_of(1), memory)
     real.data_object.update({"text": "tide"}, name, uuid_of(1))
 
@@ -509,7 +523,7 @@ def test_a_reference_from_a_batch_keeps_the_old_time_in_the_index_and_warns_once
     assert real.query.get(name, ["n"]).with_where(old).do()["data"]["Get"][name] == [{"n": 1}]
 
 
-def test_a_reference_from_a_batch_warns_by_name_if_the_class_is_cached_and_also_without_hiding(real):
+def test_a_reference_from_a_batch_is_refused_by_name_if_the_class_is_cached_and_also_without_hiding(real):
     expiry = {"enabled": True, "deleteOn": "_lastUpdateTimeUnix", "defaultTtl": DAY}
     memory = create(real, objectTtlConfig=expiry)
     name = memory.__collection__
@@ -518,17 +532,21 @@ def test_a_reference_from_a_batch_warns_by_name_if_the_class_is_cached_and_also_
     with weaviate.Client(real._connection.url) as client, client.batch as batch:
         batch.add_reference(uuid_of(0), name, "answers", uuid_of(1), name)
         client.query.get(name, ["n"]).with_near_vector([1, 0], distance=0.5).do()
-        with pytest.warns(UserWarning, match="too early"):
+        with pytest.raises(ValueError, match="too early"):
             batch.add_reference(uuid_of(1), name, "answers", uuid_of(0), name)
-    with weaviate.Client(real._connection.url) as client, client.batch as batch, pytest.warns(match="too early"):
+    with (
+        weaviate.Client(real._connection.url) as client,
+        client.batch as batch,
+        pytest.raises(ValueError, match="too early"),
+    ):
         batch.add_reference(uuid_of(0), memory, "answers", uuid_of(0), memory)
 
 
-def test_a_reference_from_a_batch_warns_by_name_in_a_class_that_the_client_has_just_created(real):
+def test_a_reference_from_a_batch_is_refused_by_name_in_a_class_that_the_client_has_just_created(real):
     name = create(real, "_lastUpdateTimeUnix", DAY).__collection__
     uuid = real.data_object.create({}, name)
 
-    with real.batch as batch, pytest.warns(UserWarning, match="too early"):
+    with real.batch as batch, pytest.raises(ValueError, match="too early"):
         batch.add_reference(uuid, name, "answers", uuid, name)
 
 

@@ -24,7 +24,7 @@ from weaviate._query.look_ups import FEW, UUID, NoAnswerError, uuids_of
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate._server.catalog import Catalog
 from weaviate._server.hidden_expiry import Expiry, current_expiry
-from weaviate.exceptions import WeaviateConnectionError, WeaviateGraphQLError
+from weaviate.exceptions import QueryValueError, WeaviateConnectionError, WeaviateGraphQLError
 from weaviate.search.thresholds import DEFAULT_LIMIT, MOST_RESULTS, THRESHOLD_LIMITS, asks_for_all, has_threshold
 
 if TYPE_CHECKING:
@@ -192,11 +192,18 @@ class LivingObjects(Workaround):
             return rows
         if not (yield from self._count_expired(expiry)):
             return (yield from rows_of(request))
-        names.update(listed(request.arguments.get("groupBy")))
-        if names.isdisjoint(item["name"] for item in references_of(expiry.definition)):
+        groups = listed(request.arguments.get("groupBy"))
+        reference = next((item["name"] for item in references_of(expiry.definition) if item["name"] in groups), None)
+        if reference is None:
             return (yield from rows_of(_filtered(request, expiry)))
-        text = "an aggregate of cross-references includes expired objects, because it fails with a filter."
-        self.server.say_once("expired references", text, is_warning=True)
+        # With a filter, the server fails to group by a cross-reference. An object without one is in no group.
+        is_linked = condition(reference, "GreaterThan", valueInt=0)
+        if number := (yield from self.server.count(combined("And", _expired(expiry), is_linked))):
+            raise QueryValueError(
+                f"the groups by {reference} would include {number:,} expired object(s) of {request.class_name}, "
+                "because Weaviate can't filter the groups of a cross-reference. Delete these objects first, or count "
+                "each target with a filter. To include them, use client.with_options(repairs=False)."
+            )
         return (yield from rows_of(request))
 
     def _despite_obstacle(self, request: ClassRequest, expiry: Expiry) -> WorkaroundFlow:
