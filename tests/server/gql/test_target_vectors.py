@@ -54,6 +54,15 @@ def test_weights_count_with_the_methods_that_the_error_names(client, name, searc
     assert titles(answer) == ["words", "art"]
 
 
+@pytest.mark.parametrize("method", ["sum", "average"])
+def test_equal_weights_are_accepted_with_a_sum_or_an_average(client, name, method):
+    def search(**weights):
+        targets = {"targetVectors": ["art", "words"], "combinationMethod": method, **weights}
+        return client.query.get(name, ["title"]).with_near_vector({"vector": [1, 0], "targets": targets}).do()
+
+    assert sorted(titles(search(weights={"art": 0.5, "words": 0.5}))) == sorted(titles(search()))
+
+
 def test_ignored_weights_are_refused_in_a_raw_query(client, name):
     targets = '{targetVectors: ["art", "words"], weights: {art: 0.01, words: 0.99}}'
 
