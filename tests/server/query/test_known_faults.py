@@ -517,8 +517,8 @@ def test_an_aggregate_grouped_by_a_reference(client, name, check):
 
 @pytest.mark.since("1.38")
 def test_a_boost_with_a_distance(client, name, check):
-    def boosted(client, **search):
-        query = client.query.get(name, ["n"]).with_near_vector([1, 0], distance=0.4, **search).with_limit(2)
+    def boosted(client, distance=0.4, **search):
+        query = client.query.get(name, ["n"]).with_near_vector([1, 0], distance=distance, **search).with_limit(2)
         return query.with_boost({"conditions": [{"propertyValue": {"property": "n"}}], "weight": 1})
 
     check(faults.BOOST_THRESHOLD, lambda: numbers(boosted(client.with_options(repairs=False)).do()), right=[1, 0])
@@ -527,6 +527,7 @@ def test_a_boost_with_a_distance(client, name, check):
     with pytest.raises(ValueError, match="only after the boost.*Give the search a depth"):
         boosted(client).with_autocut(5).do()
     assert numbers(boosted(client, depth=100).with_autocut(5).do()) == [1, 0]
+    assert numbers(boosted(client, distance=2).with_autocut(5).do()) == [3, 2]
 
 
 @pytest.mark.since("1.38")
@@ -822,6 +823,53 @@ def test_like_with_only_a_searchable_index_matches_old_words_in_files(server, ve
         assert found == ([{"title": "land"}] if has_fault else [])
 
 
+@pytest.mark.parametrize("version", since("1.30"))
+def test_a_write_leaves_out_the_objects_that_match_only_by_old_words(server, version):
+    settings = {"PERSISTENCE_LSM_MAX_SEGMENT_SIZE": "1", "PERSISTENCE_MAX_REUSE_WAL_SIZE": "0"}
+    properties = [ONLY_SEARCHABLE, prop("n", "int")]
+    definition = {"class": "Renamed", "properties": properties, "multiTenancyConfig": {"enabled": True}}
+    from_r = {"path": ["title"], "operator": "GreaterThan", "valueText": "r"}
+    with weaviate.Client(server(version, settings).url) as root:
+        root.schema.create_class(definition)
+        root.schema.add_class_tenants("Renamed", [weaviate.Tenant("shop")])
+        client = root.with_options(tenant="shop")
+        client.data_object.create({"title": "Sun and moon"}, "Renamed", uid(2))
+        for title in "sea", "land":
+            client.batch.import_objects([{"title": title}], "Renamed", uuid=lambda _: uid(1))
+            reload_tenant(root, "Renamed", "shop")
+
+        def matches_of(where):
+            answer = client.batch.delete_objects("Renamed", where, output="verbose", dry_run=True, exact=False)
+            return [each["id"] for each in answer["results"]["objects"]]
+
+        assert matches_of(from_r) == [uid(2)]
+        if release_numbers(client.get_meta()["version"]) >= (1, 33):
+            assert matches_of({"operator": "Not", "operands": [STARTS_WITH_S]}) == [uid(1)]
+        client.batch.update_objects("Renamed", {"n": 1}, where=STARTS_WITH_S)
+        assert [each["properties"].get("n") for each in client.data_object.iterate("Renamed")] == [None, 1]
+        client.batch.delete_objects("Renamed", STARTS_WITH_S)
+        assert [each["properties"] for each in client.data_object.iterate("Renamed")] == [{"title": "land"}]
+
+
+def test_a_write_in_parts_spares_an_object_that_matches_only_by_old_words(server):
+    settings = {"PERSISTENCE_LSM_MAX_SEGMENT_SIZE": "1", "PERSISTENCE_MAX_REUSE_WAL_SIZE": "0"}
+    definition = {"class": "Many", "properties": [ONLY_SEARCHABLE], "multiTenancyConfig": {"enabled": True}}
+    with weaviate.Client(server(NEWEST, settings | {"QUERY_MAXIMUM_RESULTS": "100"}).url) as root:
+        root.schema.create_class(definition)
+        root.schema.add_class_tenants("Many", [weaviate.Tenant("shop")])
+        client = root.with_options(tenant="shop")
+        with client.batch as batch:
+            for number in range(300):
+                batch.add_data_object({"title": "sea"}, "Many", uid(number))
+        reload_tenant(root, "Many", "shop")
+        client.data_object.update({"title": "land"}, "Many", uid(299))
+        reload_tenant(root, "Many", "shop")
+
+        client.batch.delete_objects("Many", STARTS_WITH_S, exact=False)
+
+        assert [each["id"] for each in client.data_object.iterate("Many")] == [uid(299)]
+
+
 def test_an_empty_token_makes_a_compaction_drop_the_other_words(server):
     codes = prop("code", "text", tokenization="field")
     with weaviate.Client(server(NEWEST, {"PERSISTENCE_MAX_REUSE_WAL_SIZE": "0"}).url) as root:
@@ -842,21 +890,6 @@ def test_an_empty_token_makes_a_compaction_drop_the_other_words(server):
 
         by_filter = client.query.get("Codes", ["code"]).with_where(STARTS_WITH_S | {"path": ["code"]})
         assert built(client, by_filter) == [{"code": "sea"}]
-
-
-@pytest.mark.since("1.30")
-def test_a_write_by_like_warns_if_the_text_has_only_a_searchable_index(client, make_class):
-    searchable, filterable = make_class(ONLY_SEARCHABLE), make_class(prop("title", "text"))
-    for name in searchable, filterable:
-        client.data_object.create({"title": "sea"}, name, uid(1))
-        client.data_object.update({"title": "land"}, name, uid(1))
-
-    with pytest.warns(UserWarning, match="the words that 'title' had before an update"):
-        client.batch.delete_objects(searchable, STARTS_WITH_S)
-    with pytest.warns(UserWarning, match="the words that 'title' had before an update"):
-        client.batch.update_objects(searchable, {"title": "reef"}, where=STARTS_WITH_S)
-    with warnings.catch_warnings(action="error"):
-        client.batch.delete_objects(filterable, STARTS_WITH_S)
 
 
 @pytest.mark.parametrize("version", since("1.39"))
