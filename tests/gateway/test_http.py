@@ -252,3 +252,33 @@ def test_a_grpc_call_whose_caller_has_left_is_canceled(upstream):
         to_the_server.settimeout(50)
         assert to_the_server.recv(1) == b""
         release.set()
+
+
+def status_for_browser(port, method="DELETE", **headers):
+    return httpx.request(method, f"http://127.0.0.1:{port}/v1/schema/Note", headers=KEY | headers).status_code
+
+
+@pytest.mark.parametrize("method", ["GET", "OPTIONS", "DELETE"])
+@pytest.mark.parametrize("origin", ["https://site.example", "http://203.0.113.5", "http://localhost.example", "null"])
+def test_a_page_of_a_foreign_site_is_refused(port, method, origin):
+    assert status_for_browser(port, method, origin=origin) == 403
+
+
+def test_a_browser_is_refused_under_a_foreign_name_and_a_program_is_not(port):
+    assert status_for_browser(port, "GET", host="site.example", **{"user-agent": "Gecko"}) == 403
+    assert status_for_browser(port, "GET", host="site.example") == 200
+
+
+@pytest.mark.parametrize("origin", ["http://localhost:3000", "http://127.0.0.1:3000", "http://[::1]"])
+def test_a_page_of_this_machine_may_use_the_gateway(port, origin):
+    assert status_for_browser(port, origin=origin) == 200
+
+
+def test_the_option_that_the_refusal_names_lets_a_site_in(port, upstream):
+    refusal = httpx.get(f"http://127.0.0.1:{port}/v1/meta", headers={"origin": "https://tool.example"})
+    assert "--allow-host tool.example" in refusal.text
+
+    with gateway_process(upstream.url, "--allow-host=tool.example", "--workers=2") as (_, allowing):
+        assert status_for_browser(allowing, origin="https://tool.example") == 200
+        assert status_for_browser(allowing, origin="https://tool.example", host="tool.example") == 200
+        assert status_for_browser(allowing, origin="https://site.example") == 403

@@ -18,11 +18,12 @@ from weaviate.connect.network import Network
 from weaviate.connect.transport import Request, Response
 from weaviate.gateway.limits import Limits
 from weaviate.gateway.proxy import Gateway, upstream_url
+from weaviate.local.allowed_hosts import AllowedHosts
 from weaviate.local.grpc_server import AtEnd, GrpcServer
 from weaviate.local.http_server import wait_for_signal
 
 if TYPE_CHECKING:
-    from collections.abc import Generator, Sequence
+    from collections.abc import Generator, Iterable, Sequence
 
     from weaviate.connect.encoding import ServerUrl
 
@@ -62,13 +63,15 @@ def serve(
     workers: int = 1,
     access_log: bool = True,
     shutdown_timeout: int = _SHUTDOWN_TIMEOUT,
+    allowed_hosts: Iterable[str] = (),
 ) -> None:
     """Run the gateway until SIGTERM or SIGINT, then finish the requests in flight."""
     url, limits = upstream_url(upstream), limits or Limits()
     optional_package("uvicorn", "the gateway", "gateway")
     from weaviate.gateway.workers import WorkerSettings, serving
 
-    http = serving(host, port, WorkerSettings(str(url), limits, workers, access_log, shutdown_timeout))
+    hosts = AllowedHosts(allowed_hosts)
+    http = serving(host, port, WorkerSettings(str(url), limits, workers, access_log, shutdown_timeout, hosts))
     with ExitStack() as running:
         grpc = ""
         if grpc_port is not None:
@@ -96,6 +99,8 @@ def _parser() -> argparse.ArgumentParser:
     add("--port", type=int, default=8080, help="default: 8080; 0 picks a free port")
     add("--grpc-port", type=int, help="also take the gRPC calls of weaviate-client 4, usually at 50051")
     add("--host", default="127.0.0.1", help="address to listen at, default: 127.0.0.1")
+    sites = "a site whose pages may use the gateway, or a name of the gateway for browsers; can be repeated"
+    add("--allow-host", dest="allowed_hosts", metavar="NAME", action="append", default=[], help=sites)
     add("--workers", type=_positive, default=1, metavar="N", help="processes, default: 1")
     add("--no-access-log", dest="access_log", action="store_false", help="do not log requests to standard error")
     finishing = "time for running requests after SIGTERM, default: %(default)s"

@@ -6,6 +6,7 @@ and then be reset.
 
 from __future__ import annotations
 
+import ipaddress
 import logging
 import multiprocessing
 import signal
@@ -24,7 +25,10 @@ from weaviate.local.http_server import IDLE_TIMEOUT, host_and_port
 if TYPE_CHECKING:
     from collections.abc import Generator
 
+    from weaviate.connect.transport import Request, Response
+    from weaviate.gateway.asgi import Receive
     from weaviate.gateway.limits import Limits
+    from weaviate.local.allowed_hosts import AllowedHosts
 
 _BACKLOG = 2048
 
@@ -38,6 +42,7 @@ class WorkerSettings:
     workers: int
     access_log: bool
     shutdown_timeout: int
+    hosts: AllowedHosts
 
 
 @contextmanager
@@ -55,6 +60,17 @@ def serving(host: str, port: int, settings: WorkerSettings) -> Generator[str]:
         yield f"http://{host_and_port(host, listener.getsockname()[1])}"
 
 
+class _LoopbackApp(GatewayApp):
+    """The gateway on a loopback address. It refuses web pages, which the server's CORS headers would let in."""
+
+    def __init__(self, settings: WorkerSettings) -> None:
+        super().__init__(settings.upstream, settings.limits)
+        self._hosts = settings.hosts
+
+    async def _respond(self, head: Request, receive: Receive) -> Response | None:
+        return self._hosts.refusal(head) or self._hosts.refusal_of_page(head) or await super()._respond(head, receive)
+
+
 class _Server(uvicorn.Server):
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
         """Close the port first, then give open connections one second to deliver a request that is in flight."""
@@ -68,8 +84,9 @@ class _Server(uvicorn.Server):
 def _in_a_thread(listener: socket.socket, settings: WorkerSettings) -> Generator[None]:
     if settings.access_log:
         _start_access_log()
+    is_loopback = ipaddress.ip_address(listener.getsockname()[0]).is_loopback
     config = uvicorn.Config(
-        GatewayApp(settings.upstream, settings.limits),
+        _LoopbackApp(settings) if is_loopback else GatewayApp(settings.upstream, settings.limits),
         ws="none",
         workers=settings.workers,
         backlog=_BACKLOG,

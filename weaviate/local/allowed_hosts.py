@@ -1,4 +1,4 @@
-"""Protection from DNS rebinding: the host names under which a browser may use the local server.
+"""Protection from DNS rebinding: the host names under which a browser may use the local server or the gateway.
 
 A site can point its own name at 127.0.0.1. A browser then takes the local server for a part of that site, and lets the
 site's pages read and write. Only the Host header shows the difference. Programs are not affected, so they may use any
@@ -36,13 +36,34 @@ class AllowedHosts:
         if "host" not in headers or not _is_from_browser(headers):
             return None
         name = _name_in(headers["host"])
-        if name in self._names or name.rpartition(".")[2] == "localhost" or parse_address(name):
+        if self._has(name) or parse_address(name):
             return None
-        message = (
-            f"browsers may not use this server under the name {name!r}. To allow it, start the server with "
-            f"--allow-host {name}, or call serve(allowed_hosts=[{name!r}])"
-        )
-        return Response(403, {"content-type": "application/json"}, orjson.dumps({"code": 403, "message": message}))
+        return _forbidden(f"browsers may not use this server under the name {name!r}", name)
+
+    def refusal_of_page(self, request: Request) -> Response | None:
+        """Return an error response if a page of a foreign site has sent the request. Otherwise return None.
+
+        A server needs this check if its responses have CORS headers. Any site can have an IP address as its origin, so
+        only a loopback address counts as local here.
+        """
+        headers = dict(request.headers)
+        if "origin" not in headers:
+            return None
+        name = _name_in(headers["origin"].rpartition("://")[2])
+        address = parse_address(name)
+        if self._has(name) or (address and address.is_loopback):
+            return None
+        return _forbidden(f"web pages of {name!r} may not use this server", name)
+
+    def _has(self, name: str) -> bool:
+        return name in self._names or name.rpartition(".")[2] == "localhost"
+
+
+def _forbidden(reason: str, name: str) -> Response:
+    message = (
+        f"{reason}. To allow it, start the server with --allow-host {name}, or call serve(allowed_hosts=[{name!r}])"
+    )
+    return Response(403, {"content-type": "application/json"}, orjson.dumps({"code": 403, "message": message}))
 
 
 def _is_from_browser(headers: Mapping[str, str]) -> bool:
