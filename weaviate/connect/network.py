@@ -84,21 +84,12 @@ class Network:
             return None
         return proxy if "://" in proxy else f"http://{proxy}"
 
-    def warn_of_unused(self, server: ServerUrl) -> None:
-        """Warn of settings that were probably meant for this server, and have no effect."""
+    def check_effect(self, server: ServerUrl) -> None:
+        """Raise for a key of `proxies`, and warn of a certificate, that is meant for this server but has no effect."""
+        if self._proxies is not None and not isinstance(self._proxies, str):
+            _check_proxy_keys(self._proxies, server)
         if self._cert and server.scheme == "http" and self.proxy_for(server) is None:
             Warnings.certificate_unused(f"{server} does not use TLS. Use https, or omit cert")
-        if self._proxies is None or isinstance(self._proxies, str):
-            return
-        is_direct = not _select_proxy(self._proxies, server)
-        for key, value in self._proxies.items():
-            if not value or str(key).partition("://")[0] in _PROXY_SCHEMES:
-                continue
-            if key not in {"no", "no_proxy"}:
-                if is_direct:
-                    Warnings.proxy_key_unused(key)
-            elif not is_direct and server.host.endswith(tuple(value.replace(",", " ").split())):
-                Warnings.proxy_key_unused(key)
 
     def proxies_by_scheme(self) -> dict[str, str]:
         """Return the proxies for "http" and "https", as the attribute `proxies` of v3's connection has them."""
@@ -146,14 +137,45 @@ class Network:
 
 def _select_proxy(proxies: Mapping[str, str | None], server: ServerUrl) -> str | None:
     """Return the value of the most specific key that matches a server."""
+    return next((proxies[key] for key in _keys_for(server) if key in proxies), None)
+
+
+def _keys_for(server: ServerUrl) -> list[str]:
+    """Return the keys of `proxies` that match a server, the most specific first."""
     labels = server.host.split(".")
     domains = [".".join(labels[start:]) for start in range(1, len(labels))]
     hosts = [f"[{server.host}]", server.host, f"*{server.host}"]
     hosts += [*(f"{wildcard}{domain}" for domain in domains for wildcard in ("*.", "*")), "*"]
     places = [*(f"{host}:{server.port}" for host in hosts), *hosts]
     keys = [f"{scheme}://{place}{end}" for place in places for scheme in (server.scheme, "all") for end in ("", "/")]
-    keys += [server.scheme, f"{server.scheme}://", "all", "all://"]
-    return next((proxies[key] for key in keys if key in proxies), None)
+    return [*keys, server.scheme, f"{server.scheme}://", "all", "all://"]
+
+
+def _check_proxy_keys(proxies: Mapping[str, str | None], server: ServerUrl) -> None:
+    """Raise `ValueError` if requests to a server would take another way than a key without effect asks for."""
+    keys = _keys_for(server)
+    if not proxies.keys() & keys:
+        for key, proxy in proxies.items():
+            if proxy and (usable := _usable_key(str(key))) in keys:
+                raise ValueError(
+                    f"the key {key!r} of proxies has no effect, so requests to {server} would bypass the proxy: write "
+                    f"{usable!r}. For a direct connection, remove the key"
+                )
+    exempt = {name.lstrip(".") for name in (proxies.get("no_proxy") or "").replace(",", " ").split()}
+    if _select_proxy(proxies, server) and any(f".{server.host}".endswith(f".{name}") for name in exempt):
+        raise ValueError(
+            f"the key 'no_proxy' of proxies has no effect, so requests to {server} would go through the proxy. For a "
+            f"direct connection, add 'all://{server.host}': None. Otherwise, remove the key"
+        )
+
+
+def _usable_key(key: str) -> str:
+    """Return the key of `proxies` that a text such as "HTTPS_PROXY", "example.com" or a whole URL stands for."""
+    text = key.strip().lower().removesuffix("_proxy").rstrip(":/")
+    if text in _PROXY_SCHEMES:
+        return text
+    scheme, _, place = text.rpartition("://")
+    return f"{scheme or 'all'}://{place.partition('/')[0]}"
 
 
 def default_headers() -> dict[str, str]:

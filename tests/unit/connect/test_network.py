@@ -549,20 +549,45 @@ def test_a_context_keeps_its_certificate_if_cert_can_t_be_loaded(serve, get):
         assert get(serve(ask_client=True), context, (CLIENT_CERTIFICATE, ENCRYPTED_KEY)) == [1]
 
 
+def test_a_certificate_without_effect_gets_a_warning():
+    with pytest.warns(UserWarning, match="cert has no effect: http://s.test does not use TLS"):
+        weaviate.AsyncClient("http://s.test", cert=CLIENT)
+
+
 @pytest.mark.parametrize(
-    ("arguments", "warning"),
+    ("key", "usable"),
     [
-        ({"cert": CLIENT}, "cert has no effect: http://s.test does not use TLS"),
-        ({"proxies": {"http_proxy": PROXY}}, "The key 'http_proxy' of proxies has no effect"),
-        ({"proxies": {"http": PROXY, "no_proxy": "a.test, s.test"}}, "The key 'no_proxy' of proxies has no effect"),
+        ("http_proxy", "http"),
+        ("HTTP", "http"),
+        ("http:", "http"),
+        ("ALL_PROXY", "all"),
+        ("s.test", "all://s.test"),
+        ("http://s.test/v1", "http://s.test"),
     ],
 )
-def test_an_argument_without_effect_gets_a_warning(arguments, warning):
-    with pytest.warns(UserWarning, match=warning):
-        weaviate.AsyncClient("http://s.test", **arguments)
+def test_a_key_that_would_let_requests_bypass_its_proxy_is_refused(key, usable):
+    with pytest.raises(ValueError, match=f"would bypass the proxy: write '{usable}'"):
+        weaviate.AsyncClient("http://s.test", proxies={key: PROXY, "https": OTHER})
 
 
-def test_proxy_keys_for_other_servers_get_no_warning(recwarn):
-    weaviate.AsyncClient("http://s.test", proxies={"http": PROXY, "ftp": OTHER, "no": "localhost"})
+def test_an_exception_that_would_not_keep_requests_from_the_proxy_is_refused():
+    with pytest.raises(ValueError, match="add 'all://s.test': None"):
+        weaviate.AsyncClient("http://s.test", proxies={"http": PROXY, "no_proxy": "a.test, s.test"})
+
+
+@pytest.mark.parametrize(
+    "proxies",
+    [
+        {"http": PROXY, "ftp": OTHER, "no": "s.test"},
+        {"https": PROXY, "ftp": OTHER, "socks": OTHER, "no": "localhost"},
+        {"https_proxy": PROXY, "other.test": PROXY, "http_proxy": ""},
+        {"http_proxy": OTHER, "http": PROXY},
+        {"http_proxy": PROXY, "all://s.test": None},
+        {"http": PROXY, "no_proxy": "s.test", "all://s.test": None},
+        {"http": PROXY, "no_proxy": "est"},
+    ],
+)
+def test_other_keys_of_proxies_pass(proxies, recwarn):
+    weaviate.AsyncClient("http://s.test", proxies=proxies)
 
     assert recwarn.list == []
