@@ -30,6 +30,12 @@ Other sections gain keys with most versions and modules, so there a key is repor
 _MODULE_LISTS = frozenset({"ModuleConfig", "PropertyModuleConfig", "VectorizerConfig"})
 """The sections whose keys are names of modules."""
 
+_OPEN_TO_MODULES = _MODULE_LISTS | {"ModuleSettings", "VectorizerSettings"}
+"""The sections whose keys each module chooses. One module's key can be nearly that of another."""
+
+_NEARLY_EQUAL = 0.85
+"""The similarity of a key of seven letters to one with a wrong letter."""
+
 _CASE_SENSITIVE = _MODULE_LISTS | {"ShardingConfig", "VectorIndexConfig"}
 """The sections that servers decode into maps. They decode the others into Go structs, whose keys match in any case."""
 
@@ -109,6 +115,8 @@ class UnknownKey(NamedTuple):
     key: str
     place: str
     meant: str
+    is_misspelled: bool
+    """True if the key is nearly that of a setting which its section lacks, so that `meant` is no guess."""
 
     def __str__(self) -> str:
         return f"{self.key!r} in {self.place}" + (f" (did you mean {self.meant}?)" if self.meant else "")
@@ -205,7 +213,7 @@ def _unknown(section: _Section, reported: Collection[str]) -> Iterator[UnknownKe
         if key not in members and not (isinstance(value, str) and (key, value) in _MISSPELLED_BY_SERVERS):
             meant = _meant(str(key), section)
             if meant or section.kind in reported:
-                yield UnknownKey(key, section.place, meant)
+                yield UnknownKey(key, section.place, meant, _is_misspelled(str(key), meant, section))
     for key, kind in members.items():
         if kind and key in section.given:
             value = section.given[key]
@@ -222,6 +230,15 @@ def _meant(key: str, section: _Section) -> str:
         if longer := [name for name in section.members if key and name.endswith(ending)]:  # "type" for "dataType"
             return _alternatives(longer)
     return _elsewhere(key, section) or _alternatives(_similar(key, section))
+
+
+def _is_misspelled(key: str, meant: str, section: _Section) -> bool:
+    import difflib
+
+    name = next((name for name in section.members if repr(name) == meant), None)
+    if name is None or name in section.given or name == "description" or section.kind in _OPEN_TO_MODULES:
+        return False
+    return difflib.SequenceMatcher(None, _plain(key), _plain(name)).ratio() >= _NEARLY_EQUAL
 
 
 def _names_for(key: str, section: _Section) -> list[str]:

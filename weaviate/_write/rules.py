@@ -48,10 +48,14 @@ RULES: tuple[Rule, ...] = (
     classes.DECLARED_CLASS,
 )
 
+_OTHER_WORDS: dict[str, set[Kind]] = {"empty-rq": set(), "inactive-tenants": set(), "no-expiry": {"import", "copy"}}
+"""The words for harms of class definitions and backups, each with the kinds of writes that can meet it too."""
+
 
 def words_to_accept(*kinds: Kind) -> list[str]:
     """Return the names that `accept` takes for these kinds of writes, or for all kinds."""
-    return sorted({rule.name for rule in RULES if rule.name and (not kinds or {*kinds} & {*rule.kinds})})
+    words = [(rule.name, {*rule.kinds}) for rule in RULES if rule.name] + list(_OTHER_WORDS.items())
+    return sorted({word for word, its_kinds in words if not kinds or its_kinds.intersection(kinds)})
 
 
 def accepted_rules(accept: Iterable[str]) -> frozenset[str]:

@@ -18,8 +18,19 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import class_name_of
+from weaviate._core.definitions import has_tenants
 from weaviate._core.marks import is_later_version, marked_alias, marks_of, split_version
-from weaviate._server.catalog import FIRST_WITH_ALIASES, is_hidden, read_aliases, read_classes, resolve, resolve_all
+from weaviate._core.server_faults import BACKUP_OF_INACTIVE_TENANTS
+from weaviate._server.catalog import (
+    FIRST_WITH_ALIASES,
+    is_hidden,
+    read_aliases,
+    read_classes,
+    resolve,
+    resolve_all,
+    still_has,
+)
+from weaviate._server.schema_calls import list_tenants
 from weaviate.connect import operations
 from weaviate.connect.operations import decode, require_server
 from weaviate.exceptions import BackupFailedException, UnexpectedStatusCodeException
@@ -36,6 +47,8 @@ if TYPE_CHECKING:
 
 # The patterns that Go's `path.Match` and `matches` read alike. For the server, a malformed one just matches nothing.
 _PATTERN = re.compile(r"([\w:*?-]|\[\^?(\w(-\w)?)+\])+")
+
+_NAMED_TENANTS = 10
 
 
 def chosen_classes(include: Any, exclude: Any, server_version: str) -> JsonObject:
@@ -70,8 +83,44 @@ def start_backup(connection: BaseConnection, storage: str, body: JsonObject) -> 
         former_names = {name: _former_name(definition) for name, definition in classes.items()}
         body = body | {side: _with_renamed(body[side], former_names)}
         _check_some_match(body["include"], classes, "that this key may list (read_collections)")
+    if connection.repairs and "inactive-tenants" not in connection.accepted:
+        yield from _check_tenants_are_saved(connection.apis.release, body)
     build = partial(operations.backups_create.build, storage)
     return (yield from _send_with_stored_names(build, body, _names_on_server))
+
+
+def _check_tenants_are_saved(release: tuple[int, ...], body: JsonObject) -> Flow[None]:
+    """Raise `ValueError` if the server would leave inactive tenants out of a backup."""
+    if not BACKUP_OF_INACTIVE_TENANTS.is_in(release):
+        return
+    classes = [name for name, definition in (yield from _classes_on_server()).items() if has_tenants(definition)]
+    side = "include" if body["include"] else "exclude"
+    named = body[side]
+    if classes and release >= FIRST_WITH_ALIASES:
+        named = yield from _names_on_server(named)
+    found: list[str] = []
+    for name in classes:
+        is_chosen = matches(name, named) == (side == "include")
+        if is_chosen and (tenants := (yield from _inactive_tenants(name))):
+            more = f" and {len(tenants) - _NAMED_TENANTS:,} more" if len(tenants) > _NAMED_TENANTS else ""
+            found.append(f"{', '.join(tenants[:_NAMED_TENANTS])}{more} of {name}")
+    if found and (yield from still_has(BACKUP_OF_INACTIVE_TENANTS, release)):
+        raise ValueError(
+            f"no backup was started, because it would lack the tenants {'; '.join(found)}. Weaviate "
+            f"{BACKUP_OF_INACTIVE_TENANTS.about()} Activate them with schema.update_class_tenants, or upgrade the "
+            'server. For a backup without their objects, use client.with_options(accept=["inactive-tenants"])'
+        )
+
+
+def _inactive_tenants(name: str) -> Flow[list[str]]:
+    """Return the inactive tenants that the key may list. A backup itself needs no such permission."""
+    try:
+        statuses = yield from list_tenants(name)
+    except UnexpectedStatusCodeException as error:
+        if not is_hidden(error) and error.status_code != 404:  # the class may have been deleted meanwhile
+            raise
+        return []
+    return sorted(tenant for tenant, status in statuses.items() if status == "COLD")
 
 
 class Restore:

@@ -139,7 +139,8 @@ def test_only_newer_servers_save_the_objects_of_inactive_tenants(client, back_en
         client.data_object.create({"title": "Tides"}, notes, ONE, tenant=tenant)
     client.schema.update_class_tenants(notes, [Tenant("ben", TenantActivityStatus.COLD)])
 
-    saved = client.backup.create(backup_id, "filesystem", notes, wait_for_completion=True)
+    accepting = client.with_options(accept=["inactive-tenants"]) if back_end.version < "1.35" else client
+    saved = accepting.backup.create(backup_id, "filesystem", notes, wait_for_completion=True)
     client.schema.delete_class(notes)
     client.backup.restore(backup_id, "filesystem", wait_for_completion=True)
     client.schema.update_class_tenants(notes, [Tenant("ben", TenantActivityStatus.HOT)])
@@ -147,6 +148,25 @@ def test_only_newer_servers_save_the_objects_of_inactive_tenants(client, back_en
     with_objects = [tenant for tenant in tenants if stored(client, notes, tenant=tenant)]
     assert saved["status"] == "SUCCESS"
     assert with_objects == (["anna"] if back_end.version < "1.35" else tenants)
+
+
+@pytest.mark.only("1.24", "1.30")
+def test_a_backup_that_would_lack_a_tenant_is_refused_until_the_tenant_is_active(client, make_class, backup_id):
+    notes, other = make_class(multiTenancyConfig={"enabled": True}), make_class()
+    client.schema.add_class_tenants(notes, ["anna", "ben"])
+    client.data_object.create({"title": "Tides"}, notes, ONE, tenant="ben")
+    client.schema.update_class_tenants(notes, [Tenant("ben", TenantActivityStatus.COLD)])
+
+    for choice in ({}, {"include_classes": notes}, {"exclude_classes": other}):
+        with pytest.raises(ValueError, match=f"would lack the tenants .*ben of {notes}"):
+            client.backup.create(backup_id, "filesystem", **choice)
+    client.backup.create(f"{backup_id}-other", "filesystem", other, wait_for_completion=True)
+    client.schema.update_class_tenants(notes, [Tenant("ben", TenantActivityStatus.HOT)])
+    client.backup.create(backup_id, "filesystem", notes, wait_for_completion=True)
+    client.schema.delete_class(notes)
+    client.backup.restore(backup_id, "filesystem", wait_for_completion=True)
+
+    assert stored(client, notes, tenant="ben")
 
 
 @pytest.mark.only("1.24")

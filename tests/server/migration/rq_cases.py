@@ -13,7 +13,7 @@ from tests.support.definitions import classes_like, prop
 from tests.support.indexes import assert_searchable
 from tests.support.servers import wait_until_writable
 from weaviate.cli.command_line import main
-from weaviate.exceptions import ClassNotFoundError
+from weaviate.exceptions import ClassNotFoundError, MigrationError
 
 ON = {"enabled": True}
 NEEDS_COPY = {"invertedIndexConfig": {"indexNullState": True}}
@@ -126,11 +126,16 @@ def direct_recall(url, seed, bits=8):
 
 
 def warns(call, case):
-    """Run a call, and return True if it warned of the damage. Any other warning is an error."""
+    """Run a call, and return True if it warned of the damage, or refused it. Any other warning is an error."""
     with warnings.catch_warnings(record=True) as caught:
         warnings.filterwarnings("error", category=weaviate.warnings.WeaviateWarning)
         warnings.filterwarnings("always", f".*{WARNING}")
-        call(case)
+        try:
+            call(case)
+        except (MigrationError, ValueError) as error:
+            if WARNING not in str(error):
+                raise
+            return True
     return any(WARNING in str(each.message) for each in caught)
 
 

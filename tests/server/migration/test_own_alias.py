@@ -49,7 +49,16 @@ def test_an_alias_of_the_user_is_not_deleted_through_even_after_it_was_moved(cli
     assert client.schema.get(name)["class"] == f"{name}_v3"
 
 
-@pytest.mark.filterwarnings("ignore:Weaviate before 1.35 ignores objectTtlConfig")
+def test_a_cleanup_may_delete_a_class_and_then_the_name_of_its_alias(client, name):
+    client.schema.create_class({"class": f"{name}_v2"})
+    client.rest.aliases.create(body={"alias": name, "class": f"{name}_v2"})
+
+    client.schema.delete_class(f"{name}_v2")
+    client.schema.delete_class(name)
+
+    assert not client.schema.exists(name)
+
+
 def test_no_tenant_is_removed_and_no_time_to_live_is_set_through_an_alias_of_the_user(client, name):
     client.schema.create_class({"class": f"{name}_v2", "multiTenancyConfig": {"enabled": True}})
     client.rest.aliases.create(body={"alias": name, "class": f"{name}_v2"})
@@ -59,7 +68,7 @@ def test_no_tenant_is_removed_and_no_time_to_live_is_set_through_an_alias_of_the
     with pytest.raises(weaviate.UnexpectedStatusCodeException, match=f"nothing is deleted through it: use {name}_v2"):
         client.schema.remove_class_tenants(name, ["a"])
     with pytest.raises(weaviate.UnexpectedStatusCodeException, match=f"nothing is deleted through it: use {name}_v2"):
-        client.schema.update_config(name, {"objectTtlConfig": ttl})
+        client.with_options(accept=["no-expiry"]).schema.update_config(name, {"objectTtlConfig": ttl})
 
     assert client.schema.get_class_tenants(name) == [Tenant("a")]
     assert not client.schema.get(name).get("objectTtlConfig", {}).get("enabled")

@@ -49,6 +49,41 @@ def test_an_update_that_costs_recall_warns(url, call, shape):
         assert warns(call, case) or is_whole(case)
 
 
+@pytest.mark.parametrize("shape", ["empty", "empty tenant", "empty named"])
+def test_an_update_of_an_empty_index_is_refused_and_costs_no_recall(url, shape):
+    with Case(url, shape, SEED) as case:
+        case.create()
+        before = case.client.schema.get(case.name)
+
+        with pytest.raises(ValueError, match=WARNING):
+            case.client.schema.update_config(case.name, {"description": "new"})
+        with pytest.raises(weaviate.exceptions.MigrationError, match=WARNING):
+            case.client.schema.apply(case.wanted | {"description": "new"})
+
+        assert case.client.schema.get(case.name) == before
+        assert is_whole(case)
+
+
+def test_an_index_that_stays_empty_is_updated_on_request(url):
+    with Case(url, "empty", SEED) as case:
+        case.create()
+
+        case.client.with_options(accept=["empty-rq"]).schema.update_config(case.name, {"description": "new"})
+        case.client.schema.apply(case.wanted | {"description": "newer"}, accept=["empty-rq"])
+
+        assert case.client.schema.get(case.name)["description"] == "newer"
+
+
+def test_an_empty_index_is_updated_on_a_server_with_async_indexing(server, version):
+    with Case(server(version, env={"ASYNC_INDEXING": "true"}).url, "empty", SEED) as case:
+        case.create()
+
+        with pytest.warns(WeaviateWarning, match="unless it runs with ASYNC_INDEXING"):
+            case.client.schema.update_config(case.name, {"description": "new"})
+
+        assert case.client.schema.get(case.name)["description"] == "new"
+
+
 def test_deactivating_an_empty_tenant_protects_it(url):
     with Case(url, "empty tenant", SEED) as case:
         case.create()
@@ -70,7 +105,8 @@ def test_the_steps_of_the_manual_detect_and_heal_the_damage(url):
             exec(step.replace("Article", case.name), names)
             return names
 
-        assert warns(rq_cases.update_config, case)
+        case.create()
+        case.client.with_options(accept=["empty-rq"]).schema.update_config(case.name, {"description": "new"})
         assert not is_whole(case)
         assert run(detect)["found"] <= 6
 

@@ -558,14 +558,16 @@ def test_the_plan_says_that_an_unnamed_vector_which_is_still_wanted_is_not_renam
 
 
 @pytest.mark.only("1.30")
-def test_a_time_to_live_that_the_server_ignores_needs_no_consent(client, name):
+def test_a_time_to_live_that_the_server_ignores_is_refused_unless_the_objects_may_stay(client, name):
     client.schema.create_class({"class": name, "properties": typed(at="date")})
     client.data_object.create({"at": "2020-01-01T00:00:00Z"}, name)
     ttl = {"objectTtlConfig": {"enabled": True, "deleteOn": "at", "defaultTtl": 30}}
 
-    with pytest.warns(UserWarning, match="ignores objectTtlConfig"):
+    with pytest.raises(weaviate.exceptions.ServerTooOldError, match="ignores objectTtlConfig"):
         client.schema.update_config(name, ttl)
-    with pytest.warns(UserWarning, match="ignores objectTtlConfig"):
-        plan = client.schema.diff({"class": name, **ttl})
+    with pytest.raises(weaviate.exceptions.ServerTooOldError, match="ignores objectTtlConfig"):
+        client.schema.apply({"class": name, **ttl})
+    client.with_options(accept=["no-expiry"]).schema.update_config(name, ttl)
+    plan = client.schema.diff({"class": name, **ttl}, accept=["no-expiry"])
 
     assert not plan.obstacles

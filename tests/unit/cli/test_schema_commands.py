@@ -64,7 +64,7 @@ def test_an_unknown_word_of_accept_is_an_error_of_usage(command):
     result = command("schema", "apply", "wanted.json", "--url", "a.db", "--accept", "all")
 
     assert result.status == 2
-    assert "--accept takes replicas, writers, blank-text, far-date, Class.expire" in result.err
+    assert "--accept takes replicas, writers, empty-rq, blank-text, far-date, no-expiry, Class.expire" in result.err
 
 
 @pytest.mark.parametrize(("answer", "status"), [("y\n", 0), ("\n", 1), ("", 2)])

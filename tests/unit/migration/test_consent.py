@@ -185,7 +185,7 @@ def test_one_wanted_class_needs_no_name_and_ttl_covers_the_times(shop, accept):
 @pytest.mark.parametrize(
     ("word", "text"),
     [
-        ("Order.all", "accept takes replicas, writers, blank-text, far-date, Class.expire"),
+        ("Order.all", "accept takes replicas, writers, empty-rq, blank-text, far-date, no-expiry, Class.expire"),
         ("Order.writers", "'Order.writers' was given"),
         ("Ordr.times", "no class Ordr, it has Order"),
     ],

@@ -1,4 +1,4 @@
-"""Servers ignore settings that they don't know, so the client warns of misspelled and misplaced ones."""
+"""Servers ignore settings that they don't know, so the client refuses misspelled ones, or warns if it is unsure."""
 
 import re
 
@@ -6,14 +6,21 @@ import httpx
 import pytest
 
 import weaviate
-from tests.support.stand_ins import client_by
 
 TITLE = {"name": "title", "dataType": ["text"]}
 
 
 @pytest.fixture
 def schema():
-    return client_by(lambda _: httpx.Response(200, json={"class": "Note"}))[0].schema
+    """The schema of a server that is newer than the client, and so may know more keys."""
+
+    def answer(request):
+        if request.url.path.endswith("openid-configuration"):
+            return httpx.Response(404)
+        return httpx.Response(200, json={"version": "1.39.99"} if request.url.path == "/v1/meta" else {"class": "Note"})
+
+    transport = httpx.MockTransport(answer)
+    return weaviate.Client("http://newer.test", startup_period=None, transport=transport).schema
 
 
 @pytest.mark.parametrize(
@@ -28,7 +35,7 @@ def schema():
         ({"properties": [TITLE | {"moduleConfig": {"text2vec-cohere": {"skipp": True}}}]}, "Note.title.*'skip'"),
     ],
 )
-def test_a_misspelled_setting_warns(schema, settings, message):
+def test_a_misspelled_setting_warns_if_the_server_may_be_newer(schema, settings, message):
     with pytest.warns(UserWarning, match=message):
         schema.create_class({"class": "Note", **settings})
     with pytest.warns(UserWarning, match=message):
@@ -134,6 +141,42 @@ def test_a_value_that_the_server_misreads_is_refused(local, call, settings, mess
         getattr(local, call)({"class": "Note", "vectorizer": "text2vec-openai", **settings})
 
     assert not local.exists("Note")
+
+
+@pytest.mark.parametrize("call", ["create_class", "ensure", "apply"])
+@pytest.mark.parametrize(
+    ("settings", "meant"),
+    [
+        ({"vectorIndexConfig": {"distnce": "dot"}}, "distance"),
+        ({"vectorIndexConfig": {"Distance": "dot"}}, "distance"),
+        ({"multi_tenancy_config": {"enabled": True}}, "multiTenancyConfig"),
+        ({"multiTenancyConfig": {"enable": True}}, "enabled"),
+        ({"properties": [TITLE | {"tokenisation": "field"}]}, "tokenization"),
+        ({"properties": [TITLE | {"moduleConfig": {"text2vec-openai": {"skipp": True}}}]}, "skip"),
+    ],
+)
+def test_a_misspelled_setting_is_refused_on_a_known_server(local, call, settings, meant):
+    with pytest.raises(ValueError, match=f"misspelled keys.*did you mean '{meant}'"):
+        getattr(local, call)({"class": "Note", **settings})
+
+    assert not local.exists("Note")
+
+
+@pytest.mark.parametrize(
+    "settings",
+    [
+        {"keywords": [], "vectorizeClassName": True},
+        {"descripton": "Notes"},
+        {"properties": [TITLE | {"cardinality": "atMostOne", "index": True}]},
+        {"properties": [TITLE | {"tokenisation": "field", "tokenization": "field"}]},
+        {"moduleConfig": {"text2vec-openai": {"baseUrl": "a"}}},
+    ],
+)
+def test_other_ignored_keys_of_v3_programs_only_warn(local, settings):
+    with pytest.warns(UserWarning, match="Unknown keys"):
+        local.create_class({"class": "Note", "vectorizer": "text2vec-openai", **settings})
+
+    assert local.exists("Note")
 
 
 def test_a_misread_value_is_sent_without_validation():

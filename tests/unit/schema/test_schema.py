@@ -152,13 +152,22 @@ MISSPELLED = {
 }
 
 
-def test_unknown_keys_cause_a_warning_and_are_sent():
-    client, server = client_of(OK)
+def test_unknown_keys_cause_a_warning_and_are_sent_to_a_newer_server():
+    bodies = []
+
+    def newer_server(request):
+        if request.url.path.endswith("openid-configuration"):
+            return httpx.Response(404)
+        if request.method == "POST":
+            bodies.append(json.loads(request.content))
+        return httpx.Response(200, json={"version": "1.39.99"})
+
+    client = weaviate.Client("http://newer.test", startup_period=None, transport=httpx.MockTransport(newer_server))
 
     with pytest.warns(UserWarning, match="Unknown keys in the schema") as caught:
         client.schema.create_class(MISSPELLED)
 
-    assert server.bodies == [MISSPELLED]
+    assert bodies == [MISSPELLED]
     assert str(caught[0].message).partition(": ")[2].partition(". ")[0].split("; ") == [
         "'propertys' in class Article (did you mean 'properties'?)",
         "'enable' in multiTenancyConfig of class Article (did you mean 'enabled'?)",

@@ -49,7 +49,7 @@ class TypedClient(Client[RestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
-        * `accept`: the rules for writes to turn off, by the words that their errors name, such as `["far-date"]`.
+        * `accept`: the refusals to turn off, by the words that their errors name, such as `["far-date"]`.
           Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
@@ -68,7 +68,7 @@ class TypedClient(Client[RestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
-        * `accept`: the rules for writes to turn off, by the words that their errors name, such as `["far-date"]`.
+        * `accept`: the refusals to turn off, by the words that their errors name, such as `["far-date"]`.
           Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
@@ -86,7 +86,7 @@ class TypedClient(Client[RestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
-        * `accept`: the rules for writes to turn off, by the words that their errors name, such as `["far-date"]`.
+        * `accept`: the refusals to turn off, by the words that their errors name, such as `["far-date"]`.
           Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
@@ -139,7 +139,7 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
-        * `accept`: the rules for writes to turn off, by the words that their errors name, such as `["far-date"]`.
+        * `accept`: the refusals to turn off, by the words that their errors name, such as `["far-date"]`.
           Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
@@ -158,7 +158,7 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
-        * `accept`: the rules for writes to turn off, by the words that their errors name, such as `["far-date"]`.
+        * `accept`: the refusals to turn off, by the words that their errors name, such as `["far-date"]`.
           Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
@@ -176,7 +176,7 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
         * `tenant`: the default tenant of query builders, objects and batches. None removes it. `query.raw` and
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
-        * `accept`: the rules for writes to turn off, by the words that their errors name, such as `["far-date"]`.
+        * `accept`: the refusals to turn off, by the words that their errors name, such as `["far-date"]`.
           Default: as in this client.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
