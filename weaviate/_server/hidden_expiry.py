@@ -30,9 +30,6 @@ if TYPE_CHECKING:
 
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
-EARLY_WORD = "early-expiry"
-"""The word of `accept` that turns `refuse_early_expiry` off."""
-
 _SECONDS_TO_DROP = 1
 """How old a class definition may be by which the client drops an object. Many reads in a row share one lookup."""
 
@@ -187,10 +184,10 @@ def refuse_early_expiry(connection: BaseConnection, name: str, class_name: objec
         ttl = TimeToLive.of(definition)
     if ttl is None or ttl.start != "_lastUpdateTimeUnix":
         return
-    if EARLY_EXPIRY.is_in(connection.apis.release) and connection.repairs and EARLY_WORD not in connection.accepted:
+    if EARLY_EXPIRY.is_in(connection.apis.release) and connection.repairs and "early-expiry" not in connection.accepted:
         raise ValueError(
             f"Weaviate {EARLY_EXPIRY.about(name)} If no later write has to renew these objects, use "
-            f'client.with_options(accept=["{EARLY_WORD}"]).'
+            'client.with_options(accept=["early-expiry"]).'
         )
 
 

@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type
 from weaviate._server.catalog import ClassLookUp
-from weaviate._server.hidden_expiry import EARLY_WORD
 from weaviate._write import classes, exported_vectors, imported_rows, names, origins, values, vectors
 from weaviate._write.marks import ALWAYS, READ, TYPED, marks_of
 from weaviate._write.write import Refusal, Target, Write, way_to_accept
@@ -51,8 +50,13 @@ RULES: tuple[Rule, ...] = (
     classes.DECLARED_CLASS,
 )
 
-_OTHER_WORDS: dict[str, set[Kind]] = {"empty-rq": set(), "inactive-tenants": set(), "no-expiry": {"import", "copy"}}
-"""The words for harms of class definitions and backups, each with the kinds of writes that can meet it too."""
+_OTHER_WORDS: dict[str, set[Kind]] = {
+    "early-expiry": set(),
+    "empty-rq": set(),
+    "inactive-tenants": set(),
+    "no-expiry": {"import", "copy"},
+}
+"""The words for harms of references, definitions and backups, each with the kinds of writes that can meet it too."""
 
 
 def words_to_accept(*kinds: Kind) -> list[str]:
@@ -66,7 +70,7 @@ def accepted_rules(accept: Iterable[str]) -> frozenset[str]:
     if isinstance(accept, str):
         raise TypeError(f"accept must be a list, a string was given: use [{accept!r}]")
     accepted = frozenset(check_type(word, str, "a word of accept") for word in accept)
-    known = sorted([*words_to_accept(), EARLY_WORD])
+    known = words_to_accept()
     if unknown := accepted.difference(known):
         raise ValueError(f"accept takes {', '.join(known)}; {min(unknown)!r} was given")
     return accepted
