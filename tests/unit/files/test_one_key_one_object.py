@@ -7,6 +7,7 @@ import pandas
 import pytest
 
 import weaviate
+from tests.support.definitions import uid
 from tests.support.stand_ins import client_behind
 from tests.unit.files.inputs import FORMS, IDS, written
 from weaviate.connect.transport import Response
@@ -98,6 +99,29 @@ def test_rows_for_a_copy_are_refused_before_the_first_write(books, write, keys):
         WRITES[write](books.client.batch, rows_of(keys), "Book", "sku")
 
     assert books.contents() == before
+
+
+@pytest.mark.parametrize("write", ["import", "skip", "upsert"])
+@pytest.mark.parametrize(("kind", "key_of"), [("text", "sku-{}".format), ("int", int), ("number", lambda n: n + 0.5)])
+def test_a_key_is_refused_also_if_its_object_is_not_in_the_sample(books, write, kind, key_of):
+    books.create(sku=kind, title="text")
+    for number in range(30):
+        books.client.data_object.create({"sku": key_of(number)}, "Book", uid(number))
+
+    with pytest.raises(ValueError, match=f"such as {uid(29)}"):
+        WRITES[write](books.client.batch, rows_of([key_of(29)]), "Book", "sku")
+
+    assert len(books.objects()) == 30
+
+
+def test_a_rerun_beside_objects_with_other_uuids_is_not_refused_for_the_words_of_a_key(books):
+    for number in range(30):
+        books.client.data_object.create({"sku": f"blue pen {number}"}, "Book", uid(number))
+
+    for _ in range(2):
+        books.load(rows_of(["blue pen", "29 pen blue"]), uuid="sku")
+
+    assert len(books.objects()) == 32
 
 
 def test_an_update_of_a_copy_fails_its_rows_and_logs_why(books, caplog):

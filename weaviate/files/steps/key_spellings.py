@@ -3,7 +3,7 @@
 A derived uuid depends on the exact text of both. But the key 101 comes back from an export as 101.0, and an alias is a
 second name for a class. New objects must keep getting the uuids that released versions derive. So each row is also
 looked up under its other possible uuids. Some uuids can't be guessed, for example in a copy of a class. A sample of the
-stored objects reveals that case. The job then stops before it stores a sampled object a second time.
+stored objects reveals that case. The job then searches for the keys of new rows, and stops before a duplicate.
 
 Limits:
 
@@ -189,7 +189,7 @@ class KeySpellings:
         items: list[object] = [item for read in parts for item in read.part.items[:1]]
         item = items[0] if items else dict[str, Any]()
         by_key = {self._comparable(value): (given, value, uuid) for given, value, uuid in rows}
-        for uuid, key in self.strays:
+        for uuid, key in [*self.strays, *(yield from self._with_same_keys(rows, older))]:
             row = by_key.get(self._comparable(key))
             if row and uuid not in {row[2], *self.uuids_of(row[0])}:
                 if self._is_duplicate(row[1], key):
@@ -198,12 +198,25 @@ class KeySpellings:
         if 2 * len(self.strays) > len(self.sample):
             self._say(Note(self._describe(*self.strays[0], item)))
 
+    def _with_same_keys(self, rows: Sequence[tuple[Any, Any, str]], older: OlderUuids) -> Flow[list[tuple[str, Any]]]:
+        """Return the objects that have the key of a new row. Only a class whose sample has strays pays for that."""
+        if not (self.strays and self._stays_beside() and self._property and self._data_type):
+            return []
+        uuids = [[uuid, *self.uuids_of(given)] for given, _, uuid in rows]
+        existing = yield from older.find([(self._destination, some) for some in uuids])
+        keys = [value for (_, value, _), some in zip(rows, uuids, strict=True) if existing.isdisjoint(some)]
+        found = yield from older.look_up.with_keys(self._destination, self._property, self._data_type, keys)
+        new = set(map(self._comparable, keys))
+        return [(uuid, key) for uuid, key in found.items() if self._comparable(key) in new]
+
+    def _stays_beside(self) -> bool:
+        """Other sources count an unnamed `id` from 1 too, and a sync deletes the older object."""
+        request = self._destination.plan.request
+        return bool(request.uuid) and request.creates and request.delete_missing is None
+
     def _is_duplicate(self, value: Any, stored: Any) -> bool:
         """Return True if a row whose key is like a stored one is sure to leave two objects for one key."""
-        request = self._destination.plan.request
-        # Other sources count an unnamed `id` from 1 too, and a sync deletes the older object.
-        stays_beside = bool(request.uuid) and request.creates and request.delete_missing is None
-        return stays_beside and (self._data_type != "text" or value == stored)
+        return self._stays_beside() and (self._data_type != "text" or value == stored)
 
     def _find_strays(self, rows: Sequence[tuple[Any, Any, str]], older: OlderUuids) -> Flow[list[tuple[str, Any]]]:
         """Return the sampled objects whose keys lead to no stored object. `rows` show how the source spells keys."""

@@ -17,7 +17,7 @@ import logging
 from contextlib import suppress
 from functools import cached_property, partial
 from itertools import compress
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from weaviate._core.definitions import replication_factor
 from weaviate._server.catalog import check_loaded, is_loading, when_loaded
@@ -52,6 +52,8 @@ T = TypeVar("T")
 
 _UUIDS_PER_DRY_RUN = 1000
 _UUIDS_PER_QUERY = 1000
+_KEYS_PER_QUERY = 100
+_VALUE_FIELDS = {"int": "valueInt", "number": "valueNumber", "date": "valueDate", "boolean": "valueBoolean"}
 _REQUESTS_AT_ONCE = 4
 
 _LOG = logging.getLogger("weaviate")
@@ -152,6 +154,24 @@ class UuidLookUp:
     def read(self, destination: Destination, uuid: str) -> Flow[JsonObject | None]:
         """Return an object, or None if it does not exist."""
         return self._read(destination.class_name, destination.tenant, uuid)
+
+    def with_keys(self, destination: Destination, name: str, data_type: str, keys: Sequence[Any]) -> Flow[JsonObject]:
+        """Return the values of the property `name` by uuid, for objects that have one of the keys, or its words.
+
+        The answer comes from one replica. It lacks the keys for which the query failed, as it does without an index.
+        """
+        from weaviate._query.conditions import combined, condition
+
+        found: JsonObject = {}
+        field = _VALUE_FIELDS.get(data_type, "valueText")
+        for start in range(0, len(keys), _KEYS_PER_QUERY):
+            equal = [condition(name, "Equal", **{field: key}) for key in keys[start : start + _KEYS_PER_QUERY]]
+            where = combined("Or", *equal)
+            find = partial(self._queries.find, destination.class_name, destination.tenant, where, _UUIDS_PER_QUERY)
+            with suppress(TypeError, ValueError, UnexpectedStatusCodeException, WeaviateGraphQLError):
+                rows = yield from self._patience.retry_flow(partial(find, [name]), destination.class_name)
+                found |= {uuid: row[name] for uuid, row in rows.items()}
+        return found
 
     def living_targets(
         self, destination: Destination, uuids: Sequence[str], names: Sequence[str]
