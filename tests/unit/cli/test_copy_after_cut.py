@@ -31,12 +31,12 @@ def target(source):
 def copy(command, source, target, monkeypatch):
     skip_waits(monkeypatch)
 
-    def run():
+    def run(*options):
         with (
             serving(lambda request: source.send(request, Deadline())) as source_url,
             serving(lambda request: target.send(request, Deadline())) as target_url,
         ):
-            return command("copy", "--from", source_url, "--to", target_url)
+            return command("copy", "--from", source_url, "--to", target_url, *options)
 
     return run
 
@@ -109,13 +109,15 @@ def test_a_failed_repair_fails_the_copy_and_names_the_object(copy, target):
     assert len(stored(target.near, "Note")) == 20
 
 
-def test_a_failed_check_names_the_repair_and_the_copy_goes_on(copy, target, caplog):
+def test_a_failed_check_names_the_repair_and_the_copy_succeeds_only_on_request(copy, target):
     target.fault = refusing("POST", "nearVector")
 
     done = copy()
 
-    assert (done.status, len(stored(target.near, "Note"))) == (0, 20)
-    assert "call schema.repair_index('Note')" in done.err + caplog.text
+    assert (done.status, len(stored(target.near, "Note"))) == (1, 20)
+    assert "call schema.repair_index('Note')" in done.err
+    assert "add --accept unchecked" in done.err
+    assert copy("--accept", "unchecked").status == 0
 
 
 def test_an_island_with_objects_of_other_programs_is_reported_and_not_written(copy, target):

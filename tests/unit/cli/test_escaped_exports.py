@@ -189,3 +189,20 @@ def test_json_lines_replace_the_schema_that_an_earlier_export_left_beside_them(c
     command("import", "a.jsonl", "--class", "Copy", *URL)
 
     assert stored("Copy") == stored("Note")
+
+
+@pytest.mark.parametrize(
+    ("file", "options", "status"),
+    [
+        ("a.csv", ["--schema"], 1),
+        ("a.csv", ["--schema", "--accept", "format"], 0),
+        ("a.csv", [], 0),
+        ("a.jsonl", ["--schema"], 0),
+    ],
+)
+def test_an_export_with_its_schema_fails_if_an_import_would_lose_a_value(command, file, options, status):
+    store([{"name": "a", "text": ""}])
+
+    done = command("export", "--class", "Note", "--out", file, *options, *URL)
+
+    assert (done.status, "add --accept format" in done.err) == (status, bool(status))
