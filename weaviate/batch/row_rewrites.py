@@ -228,6 +228,27 @@ class RowRewrites:
         return self._patience.retry_flow(attempt, retries=_RETRIES)
 
 
+def unrepaired_gaps(connection: BaseConnection, items: Sequence[Item]) -> Steps[dict[Item, str]]:
+    """Check stored objects after a cut, if there is no time to write them anew. Return the reason for each failure.
+
+    If an index lacks one object, all of its class or tenant fail, because its neighbors may lack their links.
+    """
+    failed: dict[Item, str] = {}
+    indexed = (item for item in items if _nudged_row(item.json) or not item.is_bare)
+    for place, some in by_place(indexed).items():
+        gaps = IndexGaps(connection, *place, "import")
+        try:
+            if not (yield from connection.steps(gaps.has_any([item.uuid for item in some], vectors_of(some[0].json)))):
+                continue
+            cause = "a flush with a timeout does not begin one"
+        except CHECK_ERRORS as error:
+            cause = str(error)
+        failed |= {item: _unrepaired(item, cause) for item in some}
+    for item in failed:
+        item.doubtful = True  # so it is not reported as absent
+    return failed
+
+
 def _failures_for_gaps(items: Collection[Item], gaps: IndexGaps, reason: str) -> Flow[dict[Item, str]]:
     """Return `reason` for each object that an index lacks. This is for objects that may not be written anew."""
     missing = set((yield from gaps.find([item.uuid for item in items], were_cut=True)))

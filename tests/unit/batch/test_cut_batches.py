@@ -310,15 +310,29 @@ def test_a_repair_has_the_consistency_level_of_its_batch():
     assert levels == ["consistency_level=ONE"] * 4
 
 
-def test_a_flush_with_a_timeout_names_the_repair_and_does_not_begin_it(caplog):
+def flush_in_time(server, rows):
+    with server.client(retry=QUICK).batch(callback=lambda _: None) as batch:
+        add_rows(batch, rows)
+        batch.flush(timeout=60)
+    return batch.failed_objects
+
+
+def test_a_flush_with_a_timeout_fails_the_objects_of_a_gap_and_begins_no_repair():
     server = DamagedIndex()
     server.cut_next_batch([uid(1)])
 
-    with server.client(retry=QUICK).batch as batch:
-        add_rows(batch, note_rows(2))
-        batch.flush(timeout=60)
+    failed = flush_in_time(server, note_rows(2))
 
-    assert (server.searches(), len(advice(caplog))) == ([], 1)
+    assert [(each.uuid, each.stored) for each in failed] == [(uid(0), None), (uid(1), None)]
+    assert ADVICE in failed[1].reason
+    assert (len(server.batches()), len(stored(server.near, "Note"))) == (2, 2)
+
+
+def test_a_flush_with_a_timeout_fails_nothing_if_the_cut_has_left_no_gap():
+    server = DamagedIndex()
+    server.cut_next_batch([])
+
+    assert flush_in_time(server, note_rows(2)) == []
 
 
 def test_each_block_names_the_repair_again(caplog):
