@@ -43,7 +43,7 @@ class TargetInCall(Target):
 
     def stored(self, write: Write) -> Flow[JsonObject | None]:
         """Return None if there can be no stored object. Otherwise raise `Postponed`."""
-        if write.uuid is None or not (yield from self.look_up()).may_exist:
+        if write.uuid_to_read is None or not (yield from self.look_up()).may_exist:
             return None
         raise Postponed
 
@@ -99,7 +99,7 @@ def _copied(vector: Any) -> Any:
 def in_groups(held: Iterable[HeldWrite]) -> Iterator[list[HeldWrite]]:
     """Split writes into groups for `finish`. Each has one target, and uuids that are near each other in a list."""
     by_target: dict[object, list[HeldWrite]] = {}
-    for each in sorted(held, key=lambda each: each.write.uuid or ""):
+    for each in sorted(held, key=lambda each: each.write.uuid_to_read or ""):
         by_target.setdefault((each.class_name, each.model, each.tenant), []).append(each)
     for same in by_target.values():
         for start in range(0, len(same), GROUP_SIZE):

@@ -76,7 +76,14 @@ def _refuse_duplicate(target: Target, write: Write) -> Flow[None]:
     typed = _typed(write)
     if write.uuid is not None or not knows_uuid(typed) or typed._origin.tenant != target.tenant:
         return
-    if (yield from target.read(uuid_of(typed))) is not None:
+    # The mistake raises in its call. Once an original was absent, as in a copy from another server, reads go by pages.
+    catalog, key = Catalog.of(target.connection), ("lacks originals", target.class_name, target.tenant)
+    if write.original or catalog.recall(key).is_current:
+        write.original = write.original or uuid_of(typed)
+        stored = yield from target.stored(write)
+    elif (stored := (yield from target.read(uuid_of(typed)))) is None:
+        catalog.keep(key, value=True)
+    if stored is not None:
         raise Refusal(
             f"this {type(typed).__name__} comes from the stored object {uuid_of(typed)}, but would be stored again "
             "under a new uuid. To write it to that object, pass uuid=item.uuid, or use batch.update_objects. "
@@ -108,6 +115,17 @@ def _refuse_unread_values(target: Target, write: Write) -> Flow[None]:
             f"this {kind} has only what a query selected, so writing it whole would erase {', '.join(names)}. "
             "Use data_object.update or batch.update_objects"
         )
+
+
+def _refuse_unloaded_columns(target: Target, write: Write) -> Flow[None]:
+    """Programs defer a column to keep it out of a write. That is harmless unless the stored object has its value."""
+    erased = section((yield from target.stored(write)), "properties").keys() - write.values.keys()
+    for column, names in (write.unloaded or {}).items():
+        if not erased.isdisjoint(names):
+            raise Refusal(
+                f"{type(write.given).__name__}.{column} is not loaded, so this write would erase its stored value. "
+                "Load that column, or use batch.update_objects"
+            )
 
 
 def _keep_own_vectors(target: Target, write: Write) -> Flow[None]:
@@ -203,6 +221,7 @@ def _changes_text(write: Write, stored: JsonObject | None) -> bool:
 
 DUPLICATE = Rule("", {"add"}, marks.READ, _refuse_duplicate)
 UNREAD_VALUES = Rule("erased-values", WHOLE, marks.READ, _refuse_unread_values)
+UNLOADED_COLUMNS = Rule("erased-values", {"replace", "add"}, marks.PARTIAL, _refuse_unloaded_columns)
 OWN_VECTORS = Rule("", WHOLE, marks.TYPED, _keep_own_vectors)
 
 

@@ -12,12 +12,12 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate._core.arguments import check_type
 from weaviate._server.catalog import ClassLookUp
 from weaviate._write import classes, exported_vectors, imported_rows, names, origins, values, vectors
-from weaviate._write.marks import ALWAYS, READ, TYPED, marks_of
+from weaviate._write.marks import ALWAYS, PARTIAL, READ, TYPED, marks_of
 from weaviate._write.write import Refusal, Target, Write, way_to_accept
 from weaviate.types import TypedClass
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Collection, Iterable, Mapping
 
     from weaviate._core.objects import ObjectContent
     from weaviate._write.write import Kind, Rule
@@ -36,6 +36,7 @@ RULES: tuple[Rule, ...] = (
     vectors.VECTOR_SHAPE,
     origins.DUPLICATE,
     origins.UNREAD_VALUES,
+    origins.UNLOADED_COLUMNS,
     origins.PARTIAL_LISTS,
     origins.OWN_VECTORS,
     imported_rows.SECOND_COPY,
@@ -77,7 +78,15 @@ def triggers_of(kind: Kind) -> int:
     return triggers
 
 
-def marked(kind: Kind, model: object, uuid: str | None, properties: Any, vector: Any, given: object) -> Write | None:
+def marked(
+    kind: Kind,
+    model: object,
+    uuid: str | None,
+    properties: Any,
+    vector: Any,
+    given: object,
+    unloaded: Mapping[str, Collection[str]] | None = None,
+) -> Write | None:
     """Return the write if a rule may apply to it, and otherwise None. No request is sent.
 
     `model` is the typed class of the call, if it has one. For the other arguments, see `Write`.
@@ -89,7 +98,9 @@ def marked(kind: Kind, model: object, uuid: str | None, properties: Any, vector:
         marks |= TYPED
         if isinstance(given, TypedClass) and cast("Any", given)._origin.was_read:
             marks |= READ
-    return Write(uuid, properties, vector, given, marks) if marks & triggers_of(kind) else None
+    if unloaded:
+        marks |= PARTIAL
+    return Write(uuid, properties, vector, given, marks, unloaded=unloaded) if marks & triggers_of(kind) else None
 
 
 def check(target: Target, write: Write) -> Flow[None]:

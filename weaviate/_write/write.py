@@ -75,6 +75,15 @@ class Write:
     """True if a replacement must be sent as a batch of one."""
     stored: list[JsonObject | None] | None = None
     """None until the stored object is read. Then its only item is the result of `Target.stored`."""
+    unloaded: Mapping[str, Collection[str]] | None = None
+    """The columns that SQLAlchemy has not loaded for `given`, each with the properties that can hold it."""
+    original: str | None = None
+    """For a write without a uuid, that of the object which `given` was read from. `Target.stored` then reads it."""
+
+    @property
+    def uuid_to_read(self) -> str | None:
+        """The uuid of the stored object that the rules look at."""
+        return self.uuid or self.original
 
     @property
     def vectors(self) -> JsonObject:
@@ -184,12 +193,12 @@ class Target:
     def stored(self, write: Write) -> Flow[JsonObject | None]:
         """Return the result of `read` for a write. All rules share one request."""
         if write.stored is None:
-            write.stored = [(yield from self.read(write.uuid))]
+            write.stored = [(yield from self.read(write.uuid_to_read))]
         return write.stored[0]
 
     def read_ahead(self, writes: Collection[Write]) -> Flow[None]:
         """Read the stored objects of many writes by pages. If that is refused, `stored` reads them one by one."""
-        uuids = sorted({write.uuid for write in writes if write.uuid})
+        uuids = sorted({uuid for write in writes if (uuid := write.uuid_to_read)})
         if len(uuids) < 2 or not (yield from self.look_up()).may_exist:
             return
         vectors = ListedVectors.of(self.connection, raises=lambda _: False)
@@ -198,7 +207,7 @@ class Target:
             listed = yield from pager.listed(uuids, "vector")
             found = {item["id"]: item for item in listed}
             for write in writes:
-                write.stored = [found.get(write.uuid)]
+                write.stored = [found.get(write.uuid_to_read)]
 
     def read(self, uuid: str | None) -> Flow[JsonObject | None]:
         """Return the stored object with its vectors, None if there is none, or `UNREADABLE`."""

@@ -19,7 +19,6 @@ from weaviate.connect import operations
 from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall, call
 from weaviate.connect.operations import decode_object, unexpected_status
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateGraphQLError
-from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -156,12 +155,23 @@ class ExpiringClass:
         """Return True if an update of these properties gives an object a new time to live."""
         return self._start in {*properties, "_lastUpdateTimeUnix"}
 
-    def warn_if_still_expired(self, replaced: JsonObject) -> Flow[None]:
-        """Warn if an object that was just replaced has expired by its creation time, which a replacement keeps."""
-        if self._start == "_creationTimeUnix" and "creationTimeUnix" in replaced:
-            expiry = yield from self._expiry()
-            if expiry and not expiry.unconfirmed and expiry.covers(replaced):
-                Warnings.expired_object_replaced(self._name)
+    def raise_if_still_expired(self, replaced: JsonObject) -> Flow[None]:
+        """Raise `ExpiredObjectError` if an object that was just replaced has expired by its creation time.
+
+        A replacement keeps that time. It has only changed an object that counts as gone, so no read must come first.
+        """
+        if self._start != "_creationTimeUnix" or "creationTimeUnix" not in replaced:
+            return
+        expiry = yield from self._expiry()
+        if expiry is None or expiry.unconfirmed or not expiry.covers(replaced):
+            return
+        with suppress(WeaviateBaseError):
+            if (yield from self.shown([replaced["id"]])):  # the cached duration was stale
+                return
+        raise ExpiredObjectError(
+            f"The object {replaced['id']} of {self._name} has expired by its creation time, so it stays hidden after "
+            "a replacement. To store it anew, pass upsert=True, with a key that may read and delete objects."
+        )
 
     @property
     def _name(self) -> str:

@@ -14,7 +14,7 @@ from weaviate.data.own_vectors import update_one
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Collection, Mapping
 
     from weaviate._server.declared_vectors import Declarations
     from weaviate._write.write import Target
@@ -32,6 +32,7 @@ class SingleWrite(NamedTuple):
     vector: Any
     given: object
     sent: Sent | None
+    unloaded: Mapping[str, Collection[str]] | None = None
 
     def create(self, expiring: ExpiringClass | None) -> Flow[str]:
         """Create the object, and return its uuid."""
@@ -60,4 +61,4 @@ class SingleWrite(NamedTuple):
             body = yield from (declared.embed_patch(body, target.level) if is_patch else declared.embed_whole(body))
             if added := omit(vectors_of(body), *before):
                 vector = vector_argument((dict(vector) if is_mapping(vector) else before) | added)
-        return (yield from objects.checked_body(target, body, vector, self.given))
+        return (yield from objects.checked_body(target, body, vector, self.given, self.unloaded))

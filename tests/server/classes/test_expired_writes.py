@@ -205,7 +205,7 @@ def test_an_update_with_a_later_date_brings_an_expired_object_back(client):
     assert numbers(client.data_object.iterate(memory)) == [0, 2, 3]
 
 
-def test_a_replacement_that_stays_hidden_warns():
+def test_a_replacement_that_stays_hidden_raises():
     seconds = 1_500_000_000
     client = weaviate.Client("http://localhost:8080", transport=LocalTransport(now=lambda: 1000 * seconds))
     memory = create(client, "_creationTimeUnix", 90)
@@ -214,9 +214,10 @@ def test_a_replacement_that_stays_hidden_warns():
     client.data_object.replace({"text": "in time"}, memory, uuid_of(0))
     seconds += 1
 
-    with pytest.warns(UserWarning, match="stays hidden.* Use data_object.create"):
+    with pytest.raises(weaviate.exceptions.WeaviateBaseError, match="stays hidden.* pass upsert=True"):
         client.data_object.replace({"text": "late"}, memory, uuid_of(0))
-    client.data_object.create({"text": "late"}, memory, uuid_of(0))
+    assert client.query.get(memory).do() == []
+    client.data_object.replace({"text": "late"}, memory, uuid_of(0), upsert=True)
 
     assert [each.text for each in client.query.get(memory).do()] == ["late"]
 

@@ -364,8 +364,9 @@ def test_pages_are_full_up_to_the_servers_maximum(server):
         assert numbers(select(client, memory).with_limit(10).do()) == LIVING[:10]
         assert numbers(select(client, memory).with_limit(10).with_near_vector([1, 0]).do()) == LIVING[:10]
         assert numbers(select(client, memory).with_limit(3).with_after(uuid_of(0)).do()) == LIVING[:3]
-        with pytest.warns(UserWarning, match="This page may be short"):
-            assert client.data_object.get(class_name=memory, limit=3) == []
+        with pytest.raises(weaviate.exceptions.QueryValueError, match="have expired. Use data_object.iterate"):
+            client.data_object.get(class_name=memory, limit=3)
+        assert numbers(client.data_object.iterate(memory)) == LIVING
 
 
 def test_a_key_that_may_not_read_the_class_is_told_once_and_gets_the_servers_answers(server, caplog):

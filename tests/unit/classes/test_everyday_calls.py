@@ -9,10 +9,10 @@ import pytest
 
 import weaviate
 from tests.support.paths import SCHEMA
-from tests.support.stand_ins import UUID
+from tests.support.stand_ins import URL, UUID, ScriptedLocalMode
 from tests.typing.typed_library import Article, Author, Category, Journal, verify
 from weaviate.classes import AsyncTypedGet, TypedGet, all_of, any_of
-from weaviate.exceptions import QueryValueError
+from weaviate.exceptions import BatchError, QueryValueError
 from weaviate.local import HashingVectorizer
 
 NAME = Article.has_authors.on(Author).name
@@ -161,6 +161,23 @@ def test_a_batch_copies_an_object_that_was_read_only_with_a_new_uuid(client):
         batch.add_data_object(read, uuid=uuid4())
 
     assert len(client.query.get(Category).do()) == 2
+
+
+def test_a_block_looks_for_the_originals_of_another_servers_objects_by_pages(client):
+    client.batch.import_objects([Category(name="hill", rank=rank) for rank in range(200)], Category)
+    other = ScriptedLocalMode()
+    with weaviate.Client(URL, transport=other) as target:
+        target.schema.create(SCHEMA)
+        target.data_object.create(Category(name="sea", rank=1), uuid=UUID)
+        read = sorted(client.data_object.iterate(Category), key=lambda item: item.name)
+        other.requests.clear()
+
+        with pytest.raises(BatchError, match=f"comes from the stored object {UUID}"), target.batch as batch:
+            for item in read:
+                batch.add_data_object(item)
+
+        assert len(other.requests) < 30
+        assert len(list(target.data_object.iterate(Category))) == 201
 
 
 def test_an_import_refuses_to_copy_an_object_that_was_read(client):

@@ -99,6 +99,8 @@ CASES = {
         containers={"selected object"},
         kinds={"add", "import"},  # `replace` takes no selection at all
     ),
+    # Its container needs SQLModel, a large package. So `test_sqlmodel_rows.py` has these writes.
+    "a row with a deferred column": Case(origins.UNLOADED_COLUMNS, {}, containers=()),
     "a list that was read in part": Case(
         origins.PARTIAL_LISTS, {}, "would erase remark", containers={"selected object"}, kinds=PATCHES
     ),
