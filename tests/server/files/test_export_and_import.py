@@ -177,11 +177,11 @@ def test_a_hash_is_not_hashed_again_and_settings_for_replicas_stay(client, make_
     assert client.schema.get(name)["replicationConfig"].items() >= replication.items()
 
 
-def test_the_schema_of_an_earlier_export_is_reported(make_class, command, tmp_path, capsys):
+def test_the_schema_of_an_earlier_export_is_replaced(make_class, command, tmp_path):
     command("export", "--class", make_class(), "--out", tmp_path / "a.jsonl", "--schema")
-    command("export", "--class", make_class(), "--out", tmp_path / "a.jsonl")
+    command("export", "--class", (name := make_class()), "--out", tmp_path / "a.jsonl")
 
-    assert capsys.readouterr().err.count("a.jsonl.schema.json has another definition") == 1
+    assert f'"{name}"' in (tmp_path / "a.jsonl.schema.json").read_text()
 
 
 @pytest.mark.parametrize(("flags", "status"), [([], 0), (["--no-vectors"], 1)])
