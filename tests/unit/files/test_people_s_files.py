@@ -86,6 +86,14 @@ def test_a_given_separator_wins_over_the_line_that_names_one(stored):
     assert stored("stock.csv", "sep=;\ntitle|price\nWaves|12.5\n", separator="|") == [WAVES]
 
 
+def test_advice_counts_the_line_that_names_the_separator(stored):
+    content = "sep=;\nStock;March\ntitle;price;pages\nWaves;12.5;\nSalt;1200;\nSea;4;3\n"
+    with pytest.raises(ValueError, match=r"line 2 has 2 cells and line 3 has 3.*skip_lines=2"):
+        stored("stock.csv", content)
+
+    assert stored("stock.csv", content, skip_lines=2)[0] == WAVES
+
+
 def test_excel_files(client, tmp_path):
     frame = pd.DataFrame(
         {"Title": ["Waves"], "Page Count": [90], "price": [12.5], "printedAt": [pd.Timestamp("2024-03-25")]}
