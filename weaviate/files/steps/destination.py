@@ -75,7 +75,7 @@ class Destination:
         """Create a new reader, and update the sets of columns. Without `is_final`, the next rows are planned again."""
         plan = self.plan
         sees_class = self.knows_class and (plan.definition is not None or not self.may_have_objects)
-        self.reader = RowReader(plan, plan.inferred if sees_class else (), self.spellings)
+        self.reader = RowReader(plan, plan.inferred if sees_class else (), None if self.was_empty else self.spellings)
         self.seen = set(plan.columns)
         self.planned = {
             name for name, column in plan.columns.items() if column.first is not None or plan.layout.has_cells

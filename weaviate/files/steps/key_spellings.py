@@ -278,7 +278,7 @@ class OtherUuids(Step):
         self._unchecked: KeySpellings | None = None  # set as long as rows must pass its check
 
     def applies_to(self, destination: Destination) -> bool:
-        return bool(destination.spellings or self._unchecked) or may_have_former_rows(destination)
+        return bool(destination.reader.uuids.spellings or self._unchecked) or may_have_former_rows(destination)
 
     def wants(self, read: ReadPart) -> bool:
         return bool(read.older or self._unchecked) or may_have_former_rows(read.destination)
