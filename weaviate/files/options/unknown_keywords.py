@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from difflib import SequenceMatcher
 from numbers import Number
 from typing import TYPE_CHECKING
 
@@ -12,7 +11,7 @@ from weaviate.files.options import FileOptions
 from weaviate.files.options.given_vectors import is_matrix
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping, Sequence
+    from collections.abc import Collection, Mapping
 
 _IMPORT_ARGUMENTS = (
     "uuid",
@@ -25,10 +24,6 @@ _IMPORT_ARGUMENTS = (
     "raise_on_error",
     "delete_missing",
 )
-
-# `columns` is the last, because keywords such as `uuid_column` have its name too.
-_DECIDING = ("tenant", "if_exists", "uuid", "vector", "null", "rename", "columns")
-"""The arguments that decide what is written or where."""
 
 _OTHER_NAMES = {
     "tenant": ["namespace", "partition"],
@@ -85,9 +80,6 @@ _COLUMNS = frozenset({"col", "cols", "column", "columns", "field", "fields", "ke
 _VECTOR_SETTINGS = ("vectoriz", "vectorindex", "vectorconfig")
 """These settings of a class are spelled like `vector`, but they give no row a vector."""
 
-_LEAST_SIMILARITY = 0.75
-"""The similarity of a word of four letters in which two are swapped."""
-
 
 def check_import_keywords(options: Mapping[str, object]) -> None:
     """Raise `TypeError` for any unknown keyword."""
@@ -114,9 +106,10 @@ def check_update_keywords(options: Mapping[str, object], arguments: Collection[s
 def _meaning(keyword: str, value: object) -> str | None:
     """Return the instruction that an unknown keyword resembles, as a key of `_OTHER_NAMES`, or None."""
     words = [word.lower() for word in _WORD.findall(keyword)]
+    whole = "".join(words)
     if is_matrix(value):
         return "vector"
-    if not words or "".join(words).startswith(_VECTOR_SETTINGS):
+    if not words or whole.startswith(_VECTOR_SETTINGS):
         return None
     if not _OF_EXISTING.isdisjoint(words):
         return "if_exists"
@@ -124,26 +117,16 @@ def _meaning(keyword: str, value: object) -> str | None:
         return "drop"
     subject = words[:-1] if len(words) > 1 and words[-1] in _QUALIFIERS else words
     for meant in _OTHER_NAMES:
-        if _is_other_name("".join(words), meant) or _is_other_name("".join(subject), meant):
+        if _is_other_name(whole, meant) or _is_other_name("".join(subject), meant):
             return meant
     # `title_embeddings` holds vectors, but `normalize_embeddings=True` is a switch.
     if _is_other_name(subject[-1], "vector") and not isinstance(value, Number | None):
         return "vector"
-    return next((name for name in _DECIDING if _has_name(words, name.replace("_", ""))), None)
+    # `columns` is the last, because keywords such as `uuid_column` have its name too.
+    return next((name for name in ("tenant", "uuid", "vector", "null", "rename", "columns") if name in whole), None)
 
 
 def _is_other_name(text: str, meant: str) -> bool:
     """Return True if a keyword without underscores is another library's name for an instruction, or its plural."""
     names = [name.replace("_", "") for name in _OTHER_NAMES[meant]]
     return text in names or text.removesuffix("s") in names
-
-
-def _has_name(words: Sequence[str], name: str) -> bool:
-    """Return True if a keyword contains a name, or if the keyword or one of its words is nearly that name."""
-    whole = "".join(words)
-    return name in whole or any(_is_misspelling(text, name) for text in (whole, *words))
-
-
-def _is_misspelling(text: str, name: str) -> bool:
-    # With another first letter, it is another word: `full` is not `null`, and `name` is not `rename`.
-    return text[0] == name[0] and SequenceMatcher(None, text, name).ratio() >= _LEAST_SIMILARITY
