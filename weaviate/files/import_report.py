@@ -45,13 +45,9 @@ class Note:
             pairs = [(old, "" if new is None else new) for old, new in self.value.items()]
             flags = [f"{flag} {shlex.quote(f'{old}={new}')}" for old, new in pairs]
         else:
-            value = _as_text(self.value)
+            value = ",".join(map(str, self.value)) if is_list(self.value) else str(self.value)
             flags = [flag if isinstance(self.value, bool) else f"{flag} {shlex.quote(value)}"]
         return f"{self.text}: {' '.join(flags)}"
-
-
-def _as_text(value: object) -> str:
-    return ",".join(map(str, value)) if is_list(value) else str(value)
 
 
 class FileError(ValueError):

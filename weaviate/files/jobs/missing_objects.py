@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import count_text
-from weaviate._core.uuids import PackedUuids
+from weaviate._core.uuids import CONTENT, PackedUuids
 from weaviate._query.conditions import by_uuids
 from weaviate._query.exact_texts import compared_clauses, owner_of, text_conditions
 from weaviate._server.catalog import look_up_class
@@ -81,17 +81,16 @@ class MissingObjects:
             error = BatchError(failed)
             extend_message(error, "delete_missing has deleted nothing: correct these rows, and repeat the import")
             raise error
-        used = self._used
         missing = self._listed
-        missing.difference_update(used)
+        missing.difference_update(self._used)
         if not missing:
             return
         self._refuse_shared_keys(replaced)
-        has_row_in_scope = bool(used)
+        has_row_in_scope = bool(self._used)
         if self._where is not None:  # a row or another program may have moved objects
             in_scope = yield from self._list()
             missing &= in_scope
-            has_row_in_scope = not in_scope.isdisjoint(used)
+            has_row_in_scope = not in_scope.isdisjoint(self._used)
         if missing and not has_row_in_scope:
             raise ValueError(
                 f"delete_missing would delete all {count_text(len(missing))} of its scope, because no row is in it. "
@@ -107,7 +106,8 @@ class MissingObjects:
 
     def _refuse_shared_keys(self, replaced: int) -> None:
         """Raise for a key such as `Chunk.doc`, which leaves one chunk of each document. Hashes may well repeat."""
-        if replaced and not self._job.request.has_computed_uuids:
+        key = self._job.request.uuid
+        if replaced and not (key == CONTENT or callable(key)):
             raise ValueError(
                 f"{count_text(replaced, 'row')} had the key of another row, so delete_missing has deleted nothing: "
                 'remove the duplicates, or name all properties of the key, as in uuid=["doc", "position"]'

@@ -29,10 +29,9 @@ class GivenVectors:
     argument is invalid.
     """
 
-    def __init__(self, argument: object) -> None:
+    def __init__(self, argument: object, declared: Iterable[DeclaredVector]) -> None:
         self.by_name: dict[str, Any] = {}
         self.embeds: dict[str, Embed] = {}
-        self.declared: dict[str, DeclaredVector] = {}
         if isinstance(argument, Embed):
             self.embeds = {UNNAMED: argument}
         elif is_mapping(argument):
@@ -41,16 +40,14 @@ class GivenVectors:
             self.by_name = {name: _indexable(each, f"vector[{name!r}]") for name, each in given.items()}
         elif not (argument is None or callable(argument) or isinstance(argument, str)):
             self.by_name = {UNNAMED: _indexable(argument, "vector")}
+        self.declared = {vector.name: vector for vector in declared if vector.names.isdisjoint(self.embeds)}
+        """The vectors of the client's `embed` for which the call has no `Embed` of its own."""
+        self.embeds |= {name: vector.embed for name, vector in self.declared.items()}
         lengths = {name: len(vectors) for name, vectors in self.by_name.items()}
         if len(set(lengths.values())) > 1:
             found = " and ".join(f"{length:,} for {name!r}" for name, length in lengths.items())
             raise ValueError(f"vector must have one vector for each row under each name, but it has {found}")
         self.count = next(iter(lengths.values()), 0)
-
-    def declare(self, vectors: Iterable[DeclaredVector]) -> None:
-        """Add the vectors of the client's `embed` to `embeds` and `declared`, unless the call has its own `Embed`."""
-        self.declared = {vector.name: vector for vector in vectors if vector.names.isdisjoint(self.embeds)}
-        self.embeds |= {name: vector.embed for name, vector in self.declared.items()}
 
     def first(self) -> JsonObject:
         """Return the first value of each vector, by its name, as an example of its shape. `Embed` counts as flat."""
@@ -65,9 +62,7 @@ class GivenVectors:
 
         `from_columns` is what the row's own columns gave, in the same form.
         """
-        vectors = {name: _vector_in(each[number]) for name, each in self.by_name.items()}
-        if from_columns is not None:
-            vectors |= vectors_in(from_columns)
+        vectors = {name: _vector_in(each[number]) for name, each in self.by_name.items()} | vectors_in(from_columns)
         if len(vectors) == 1 and UNNAMED in vectors:
             return vectors[UNNAMED]
         return {name: vector for name, vector in vectors.items() if vector is not None} or None

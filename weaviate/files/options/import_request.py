@@ -46,17 +46,13 @@ class RowPolicy(NamedTuple):
 
     kind: Kind = "import"
     has_whole_rows: bool = True
-    """A row has all values of its object. So it needs the required ones, and must not hide them in one column."""
+    """A row is all of its object: it needs the required values, has the texts for `embed`, and keeps its vectors."""
     needs_key: bool = False
     """A row without a key fails, whatever the arguments say."""
     stores_keys: bool = True
     """A key gets a new property, also in an existing class."""
     reads_changes: bool = False
     """A typed object knows its changes and its uuid, so its row has only its key and vectors."""
-    embeds_rows: bool = True
-    """The client's `embed` finds its texts in the rows alone."""
-    takes_all_vectors: bool = True
-    """Rows keep the vectors that `columns` does not list, and those that they were read with."""
     expects_named_vectors: bool = False
     """A column `vectors` has named vectors, even if the class has none."""
     doubts_new_properties: bool = False
@@ -73,8 +69,6 @@ UPDATE_POLICY = RowPolicy(
     needs_key=True,
     stores_keys=False,
     reads_changes=True,
-    embeds_rows=False,
-    takes_all_vectors=False,
     expects_named_vectors=True,
     doubts_new_properties=True,
     reports_unclear_numbers=True,
@@ -128,9 +122,8 @@ class ImportRequest:
             )
         if isinstance(self.options.get("columns"), Iterator):  # the option is read many times
             object.__setattr__(self, "options", {**self.options, "columns": self._columns()})
-        object.__setattr__(self, "given_vectors", GivenVectors(self.vector))
-        if self.declared and self.policy.embeds_rows:
-            self.given_vectors.declare(self.declared.vectors)
+        declared = self.declared.vectors if self.declared and self.policy.has_whole_rows else ()
+        object.__setattr__(self, "given_vectors", GivenVectors(self.vector, declared))
         object.__setattr__(self, "typed_columns", _typed_columns(self._columns(), self.given_class or self.class_name))
         if self.if_exists not in {None, "replace", "skip"}:
             raise ValueError(
@@ -160,11 +153,6 @@ class ImportRequest:
         """The columns or properties whose texts an `Embed` of the call or of the client reads."""
         declared = [source for vector in (self.declared.vectors if self.declared else ()) for source in vector.sources]
         return [*declared, *(name for embed in self.given_vectors.embeds.values() for name in text_names(embed))]
-
-    @property
-    def has_computed_uuids(self) -> bool:
-        """True if uuids come from the content or from a function of the user."""
-        return self.uuid == CONTENT or callable(self.uuid)
 
     def finds_by_key(self, typed: Any) -> bool:
         """Return True if an update finds a typed object by the key that `uuid=` names, and not by its own uuid.
@@ -396,7 +384,10 @@ class UpdateArguments:
         internal = {"consistency_level", "settings", "options", "block", "say", "declared"}  # no keywords
         check_update_keywords(self.options, [each.name for each in fields(self) if each.name not in internal])
         if self.where is not None:  # if a misspelled key were ignored, the filter would match more objects
-            _check_filter(self.where)
+            from weaviate.gql.argument_checker import default_checker  # imports need no graphql-core
+            from weaviate.gql.where import where_node
+
+            where_node(self.where, default_checker("schema"))
         self._check_selection()
 
     def _check_selection(self) -> None:
@@ -420,10 +411,3 @@ class UpdateArguments:
     def has_rows(self) -> bool:
         """True if `changes` has a row for each object, and False if all matches get the same new values."""
         return self.where is None and not self.all_objects
-
-
-def _check_filter(where: Any) -> None:
-    from weaviate.gql.argument_checker import default_checker  # imports need no graphql-core
-    from weaviate.gql.where import where_node
-
-    where_node(where, default_checker("schema"))

@@ -28,7 +28,7 @@ def find_targets(plan: ImportPlan, name: str) -> list[Target]:
     if vectors := _vectors_in(plan, name):
         # An export has vectors, which may be older than the texts that an update of other columns leaves alone.
         is_asked_for = plan.request.vector is not None or names.is_vector_listed(name)
-        is_taken = is_asked_for or plan.request.policy.takes_all_vectors
+        is_taken = is_asked_for or plan.request.policy.has_whole_rows
         return [Target(NAMED_VECTOR + vector, VECTOR) for vector in vectors if is_taken]
     if is_twin(plan, name) or drops_old_vector(plan, name):
         return []
@@ -94,24 +94,21 @@ def is_twin(plan: ImportPlan, name: str) -> bool:
     return (named in plan.columns or has_only_default_vector(definition)) and is_vector(plan.columns[name].first)
 
 
-def is_old_vector(plan: ImportPlan, name: str) -> bool:
+def drops_old_vector(plan: ImportPlan, name: str) -> bool:
     """Return True for a column that would hold vectors, if the option `vector` did not give others.
 
-    Returns False if the class has a property for the column, or if an option asks for it.
+    Returns False if an option asks for the column, or if the class has a property for it. A hidden class may have
+    one, and so may a typed class that is still to be created.
     """
     names = plan.names
+    if plan.is_hidden or (plan.definition is None and plan.request.row_names is not None):
+        return False
     if plan.request.vector is None or name.startswith(ABOUT) or names.vectors_of(name):
         return False
     if not names.is_free(name) or names.is_listed(name) or plan.edits.has_path_into(name):
         return False
     has_one_vector = bool(names.default_vectors_of(name)) and is_vector(plan.columns[name].first)
     return has_one_vector or _has_named_vectors(plan, name)
-
-
-def drops_old_vector(plan: ImportPlan, name: str) -> bool:
-    """Return True if an old vector is left out. A hidden class, or a typed one to be created, may have a property."""
-    may_have_it = plan.is_hidden or (plan.definition is None and plan.request.row_names is not None)
-    return not may_have_it and is_old_vector(plan, name)
 
 
 def is_only_key(plan: ImportPlan, name: str) -> bool:

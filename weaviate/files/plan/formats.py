@@ -221,7 +221,6 @@ class DecimalMarks:
 
     def __init__(self, layout: Layout, given: str | None, *, reports_all: bool) -> None:
         self._layout = layout
-        self._separator = layout.separator
         self._given = given
         self._reports_all = reports_all
         self._marks: dict[str, str] = {}
@@ -246,7 +245,7 @@ class DecimalMarks:
         self._keep_texts(columns, has_points=has_points)
         numbers = [column for column in columns if column.marks and column.is_number]
         self._own_marks = {column: mark for column in numbers if (mark := self._own_mark(column))}
-        self._suggests_commas = "," in self._own_marks.values() or (self._separator == ";" and not has_points)
+        self._suggests_commas = "," in self._own_marks.values() or (self._layout.separator == ";" and not has_points)
         for column in numbers:
             if column in self._own_marks:
                 self._marks.setdefault(column.name, self._own_marks[column])
@@ -265,7 +264,7 @@ class DecimalMarks:
         if has_points or (column.needs_proof and "." in column.marks):
             return True
         # Only semicolons between the cells suggest decimal commas. A user who asks for types also gets them after tabs.
-        may_have_lists = self._separator != ";" if column.needs_proof else self._separator == ","
+        may_have_lists = self._layout.separator != ";" if column.needs_proof else self._layout.separator == ","
         return may_have_lists and column.may_be_lists
 
     def _own_mark(self, column: CellSurvey) -> str | None:
@@ -274,7 +273,7 @@ class DecimalMarks:
         Raises `FileError` if a column of a semicolon-separated file has both marks.
         """
         found = column.marks.keys() - {"?"}
-        if len(found) == 2 and self._separator == ";":
+        if len(found) == 2 and self._layout.separator == ";":
             line, cell = column.marks["."]
             other_line, other = column.marks[","]
             raise FileError(
@@ -326,11 +325,11 @@ class DecimalMarks:
         type or the cell must also support the mark.
         """
         marks = set(self._own_marks.values())
-        if marks == {"."} and (is_int or self._separator != ";"):
+        if marks == {"."} and (is_int or self._layout.separator != ";"):
             return "."
         has_no_lists = any(not (other.is_new and other.may_be_lists) for other in self._own_marks)
         is_confirmed = is_int or has_no_lists or "," in cell
-        return "," if marks == {","} and self._separator != "," and is_confirmed else None
+        return "," if marks == {","} and self._layout.separator != "," and is_confirmed else None
 
     def _note(self, name: str, cell: str, quoted: str, mark: str, *, is_int: bool) -> None:
         """Add a note that says how an ambiguous number was read.
@@ -354,27 +353,23 @@ class DecimalMarks:
         mark = self._given or self._marks.get(name)
         if mark and not is_inner:
             return read if mark == "." else partial(read, decimal=mark)
-        find = self._mark_of_inner if is_inner else self._mark_of_unsurveyed
+        find = self._mark_of_unsurveyed
         is_int = data_type == "int"
         return lambda cell: read(cell, find(name, cell.strip(), is_int) if "." in cell or "," in cell else ".")
 
     def _mark_of_unsurveyed(self, name: str, cell: str, is_int: bool) -> str:
-        """Return "." for a cell of a column whose decimal mark the survey did not find.
+        """Return the decimal mark for a string inside a list or an object, or in a column that has no mark yet.
 
-        Raises `UnclearNumberError` if the cell has a decimal comma, or is ambiguous and a point can't be inferred.
+        Unless a mark is given, raises `UnclearNumberError` if the cell has a decimal comma, or may have one.
         """
         shown = decimal_mark(cell)
+        if self._given:  # lists in the cells of any file are JSON
+            return "." if shown == "." else self._given
         if shown == "," or (shown == "?" and self._infer_mark(cell, is_int=is_int) != "."):
             raise UnclearNumberError(cell)
         if shown == "?":
             self._note(name, cell, cell, ".", is_int=is_int)
         return "."
-
-    def _mark_of_inner(self, name: str, cell: str, is_int: bool) -> str:
-        """Return the decimal mark for a string inside a list or an object, or raise `UnclearNumberError`."""
-        if self._given:
-            return "." if decimal_mark(cell) == "." else self._given  # lists in the cells of any file are JSON
-        return self._mark_of_unsurveyed(name, cell, is_int)
 
 
 def _check_commas(column: CellSurvey, columns: Sequence[CellSurvey]) -> None:

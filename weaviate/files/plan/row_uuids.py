@@ -46,21 +46,13 @@ class RowUuids:
     """Chooses the uuids of rows, and collects other uuids under which the class may already have these rows.
 
     `spellings`: given if the class may have objects. Without it, `older` stays empty.
-    `properties`: the name of the property of each column.
     `may_have_converted`: returns False as long as all values were stored as the source has them.
     """
 
-    def __init__(
-        self,
-        plan: ImportPlan,
-        properties: Mapping[str, str | None],
-        may_have_converted: Callable[[], bool],
-        spellings: Spellings | None,
-    ) -> None:
+    def __init__(self, plan: ImportPlan, may_have_converted: Callable[[], bool], spellings: Spellings | None) -> None:
         request = plan.request
         self._plan = plan
         self._may_have_converted = may_have_converted
-        self._properties = properties
         self._uses_content = request.uuid == CONTENT
         self.compound = CompoundKeyReader(plan, request.key_parts) if request.key_parts else None
         """Reads a key of several properties. None for other keys."""
@@ -181,7 +173,7 @@ class RowUuids:
 
     @cached_property
     def _content(self) -> ContentUuids:
-        return ContentUuids(self._plan, self._properties)
+        return ContentUuids(self._plan)
 
     @cached_property
     def _numbers(self) -> NumberSpellings | None:

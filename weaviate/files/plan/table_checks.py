@@ -8,12 +8,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate.files.import_report import FileError
-from weaviate.files.rows import ROWS_UNDER_IDS, WHOLE, Line
+from weaviate.files.rows import ROWS_UNDER_IDS, WHOLE
 from weaviate.files.values.column_names import check_names, is_unnamed, is_year
 from weaviate.files.values.conversions import NUMBER_TYPES, shortened
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Mapping
 
     from weaviate.files.plan.import_plan import ImportPlan
     from weaviate.files.rows import Header
@@ -26,9 +26,9 @@ def check_plan(plan: ImportPlan) -> None:
 
     Rows of JSON files and dicts may have different keys, so most conflicts there only fail single rows.
     """
-    kept = {name: target.name for name, target in plan.property_targets().items()}
+    kept = plan.property_names()
     if plan.layout.is_file:
-        _check_table(plan, kept)
+        _check_table(plan)
         for name, cells in plan.strings.items():
             if definition := plan.properties.get(kept.get(name) or ""):
                 plan.formats.check(cells, definition)
@@ -38,11 +38,9 @@ def check_plan(plan: ImportPlan) -> None:
     check_names({name: target for name, target in kept.items() if target in of_paths}, is_table=True)
 
 
-def _check_table(plan: ImportPlan, properties: Mapping[str, str | None]) -> None:
-    """Raise `FileError` if the import of a file would store what is no row, or no value of its row.
-
-    `properties`: the name of the property of each column.
-    """
+def _check_table(plan: ImportPlan) -> None:
+    """Raise `FileError` if the import of a file would store what is no row, or no value of its row."""
+    properties = plan.property_names()
     header = plan.layout.header
     if header is None:
         if ROWS_UNDER_IDS in plan.layout.notes and None in properties.values():  # renaming the ids would not help
@@ -54,7 +52,14 @@ def _check_table(plan: ImportPlan, properties: Mapping[str, str | None]) -> None
         raise _row_of_units(header)
     if not _is_header_confirmed(plan, properties):
         _refuse_doubtful_header(plan, header, has_properties=bool(properties))
-    _refuse_footer(plan.layout.footer)
+    if footer := plan.layout.footer:
+        line, cells = footer[0]
+        raise FileError(
+            f"line {line} has {shortened(' '.join(filter(None, cells)))}, which seems to be a total or a note below "
+            "the table. Give the number of such rows, 0 to store them, or",
+            "skip_footer",
+            len(footer),
+        )
     _refuse_unsaved_formulas(plan)
     _refuse_merged_numbers(plan)
 
@@ -133,17 +138,6 @@ def _refuse_doubtful_header(plan: ImportPlan, header: Header, *, has_properties:
             "If this is the header, and its columns are new",
             "skip_lines",
             header.line - 1,
-        )
-
-
-def _refuse_footer(footer: Sequence[Line]) -> None:
-    if footer:
-        line, cells = footer[0]
-        raise FileError(
-            f"line {line} has {shortened(' '.join(filter(None, cells)))}, which seems to be a total or a note below "
-            "the table. Give the number of such rows, 0 to store them, or",
-            "skip_footer",
-            len(footer),
         )
 
 

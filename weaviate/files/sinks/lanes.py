@@ -16,6 +16,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from weaviate._server.error_texts import is_target_missing
 from weaviate._server.patience import Attempts, Patience, may_be_stored, outage_of
 from weaviate.batch.results import FailedItem
 from weaviate.batch.sizing import Pacer
@@ -66,7 +67,9 @@ class Lane:
         last = len(self.outcomes) - 1
         change = self.changes[last]
         outcome = self.outcomes[last]
-        if isinstance(outcome, _Failure) and change is not self.held and change.has_overtaken_target(outcome.error):
+        if not isinstance(outcome, _Failure) or change is self.held:
+            return
+        if any(is_target_missing(str(outcome.error), uuid) for uuid in change.queued_targets):
             self.held = change
             self.outcomes.pop()
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from weaviate._core.definitions import omit, section
 from weaviate._core.objects import vector_argument, vectors_of
 from weaviate._server.catalog import ClassNotLoadedError
-from weaviate._server.error_texts import EXISTS, is_target_missing, is_tenant_missing
+from weaviate._server.error_texts import EXISTS, is_tenant_missing
 from weaviate._write.write import Kind, Target, model_of
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
@@ -89,10 +89,6 @@ class Change(NamedTuple):
 
             references |= references_for_creation(self.typed)
         return [each["beacon"].rpartition("/")[2] for beacons in references.values() for each in beacons]
-
-    def has_overtaken_target(self, error: Exception) -> bool:
-        """Return True if the error of an upsert says that one of `queued_targets` does not exist."""
-        return any(is_target_missing(str(error), uuid) for uuid in self.queued_targets)
 
     def refuse_incomplete_patch(self) -> None:
         """Raise `ValueError` if an existing object would get less than the program has set."""

@@ -92,24 +92,17 @@ def _scan_xml(xml: bytes, scan: SheetScan) -> None:
             scan.unsaved.setdefault(column_number(column.decode()) - 1, set()).add(int(row))
 
 
-class _MergedCells:
-    """Gives the rows of a sheet the values of the merged cells that reach into them from above."""
-
-    def __init__(self, merged: Mapping[tuple[int, int], int]) -> None:
-        self._merged = merged
-        self._open: dict[int, tuple[int, str]] = {}  # the last row and the value of a range, by its column
-
-    def fill(self, number: int, cells: list[str]) -> None:
-        """Fill the cells of the row `number`, in place. The rows must come in their order."""
-        for place, (last, text) in list(self._open.items()):
-            if last < number:
-                del self._open[place]
-                continue
+def _fill_merged(
+    number: int, cells: list[str], merged: Mapping[tuple[int, int], int], ranges: dict[int, tuple[int, str]]
+) -> None:
+    """Give a row the values of the merged `ranges` above it, and add its own: the last row and value, by column."""
+    for place, (last, text) in ranges.items():
+        if last >= number:
             cells += [""] * (place + 1 - len(cells))
             cells[place] = cells[place] or shown_cell(text, "")
-        for place, text in enumerate(cells):
-            if text and (number, place) in self._merged:
-                self._open[place] = self._merged[number, place], text
+    for place, text in enumerate(cells):
+        if text and (number, place) in merged:
+            ranges[place] = merged[number, place], text
 
 
 def is_merged(cell: str) -> bool:
@@ -141,7 +134,7 @@ def sheet_rows(path: str, name: str, merged: Mapping[tuple[int, int], int]) -> I
     A row with values of its own also gets those of the `merged` cells that reach into it from above.
     """
     last = 0
-    merged_cells = _MergedCells(merged)
+    ranges: dict[int, tuple[int, str]] = {}
     with Path(path).open("rb") as file, closing(_open_workbook(file, path)) as book:
         rows = enumerate(_row_values(book, name), 1)
         try:
@@ -150,7 +143,7 @@ def sheet_rows(path: str, name: str, merged: Mapping[tuple[int, int], int]) -> I
                     yield from ((empty, []) for empty in range(last + 1, number))
                     texts = [_text(cell) for cell in cells]
                     if merged:
-                        merged_cells.fill(number, texts)
+                        _fill_merged(number, texts, merged, ranges)
                     yield number, texts
                     last = number
             has_more = next(rows, None)

@@ -77,13 +77,9 @@ class RowGroups:
         kept = detached(item) if self._keeps_items and not sent else item
         is_flat = row.__class__ is dict and _IMMUTABLE.issuperset(map(type, row.values()))
         self._bytes += sum(len(each) for each in row.values() if each.__class__ is str) if is_flat else size_of(row)
-        return row, kept, is_flat and row is not item and (not sent or self._may_buffer(sent))
-
-    def _may_buffer(self, sent: Sent) -> bool:
-        """Return True if a typed object can wait for its uuid. Usually it can't: the next object may refer to it."""
-        if not self._holds_typed:
-            return False
-        return not refers_to_itself(type(sent.model))
+        # A typed object usually can't wait for its uuid, because the next object may refer to it.
+        needs_uuid = sent and (not self._holds_typed or refers_to_itself(type(sent.model)))
+        return row, kept, is_flat and row is not item and not needs_uuid
 
     def _plain_copy(self, item: JsonObject) -> JsonObject | None:
         """Return a copy of a dict row, and add its size to the count of buffered bytes in the same pass.

@@ -247,7 +247,7 @@ def _names(cells: Sequence[str], renamed: Collection[str]) -> list[str]:
     """Return the names in a header's cells. A column that is unnamed, or renamed by its position, is named by that."""
     names: list[str] = []
     for index, cell in enumerate(cells, 1):
-        position = column_number(index)
+        position = f"column {index}"
         is_named = cell.strip() and position not in renamed
         names.append(cell.strip() if is_named else position)
     return names
@@ -282,11 +282,6 @@ def notes_on_repeats(names: Sequence[str], numbered: Sequence[str]) -> list[Note
         return []
     ranges = [new[0] if len(new) == 1 else f"{new[0]} to {new[-1]}" for new in repeats.values()]
     return [Note(f"columns with a repeated name are numbered: {', '.join(ranges)}")]
-
-
-def column_number(index: int) -> str:
-    """Return the name for an unnamed column at a position that counts from 1, such as `column 3`."""
-    return f"column {index}"
 
 
 def repeats_header(cells: Sequence[str], header: Sequence[str]) -> bool:
@@ -368,19 +363,15 @@ def _is_total(row: Line, above: Line, read_rows: Callable[[], Iterable[Line]]) -
     return lacks_label and stands_out and _count_filled(cells) == numbers == len(_columns_with_sums(row, read_rows))
 
 
-def _is_called_total(cells: Sequence[str]) -> bool:
-    return any(_TOTAL.fullmatch(cell.strip()) for cell in cells)
-
-
 def _columns_with_sums(row: Line, read_rows: Callable[[], Iterable[Line]]) -> set[int]:
-    """Return the places at which a row has the sum of the rows above it, with either decimal mark."""
+    """Return the places at which a row has the sum of the rows above it but subtotals, with either decimal mark."""
     line, cells = row
     totals = {(place, mark): _number(cell, mark) for place, cell in enumerate(cells) for mark in ".,"}
     sums = {key: 0.0 for key, total in totals.items() if total}
     if not sums:
         return set()
     for number, other in read_rows():
-        if number < line and len(other) >= len(cells) and not _is_called_total(other):  # subtotals don't count
+        if number < line and len(other) >= len(cells) and not any(_TOTAL.fullmatch(it.strip()) for it in other):
             for place, mark in sums:
                 sums[place, mark] += _number(other[place], mark)
     # A spreadsheet adds up the exact numbers, and saves rounded ones.

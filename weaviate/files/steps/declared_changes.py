@@ -40,7 +40,6 @@ class DeclaredChanges:
         self._declared = declared
         self._job = job
         self._patches = patches
-        self._creates = job.request.creates
         own_embeds = job.request.given_vectors.embeds
         self.vectors = [vector for vector in declared.vectors if vector.names.isdisjoint(own_embeds)]
         self._size = min((vector.embed.batch_size for vector in self.vectors), default=1)
@@ -75,7 +74,7 @@ class DeclaredChanges:
         """Return the vectors that a change does not give, although it writes a source or may create the object."""
         given = vectors_of(change.body)
         lacking = [vector for vector in self.vectors if vector.found_in(given) is None]
-        return [vector for vector in lacking if self._creates or _writes_source(change, vector)]
+        return [vector for vector in lacking if self._job.request.creates or _writes_source(change, vector)]
 
     def _outcomes(self, changes: Sequence[Change], earlier: Sequence[Change]) -> Flow[list[_Outcome]]:
         """Merge each change into its object. Only the objects of changes that lack a source are read."""
@@ -101,7 +100,7 @@ class DeclaredChanges:
     def _new_values(self, change: Change) -> JsonObject:
         """Return the properties with which an upsert creates an object. They may have defaults."""
         with suppress(*ROW_ERRORS):  # the row fails when it is sent
-            if self._creates:
+            if self._job.request.creates:
                 return section(self._patches.creation(change), "properties")
         return section(change.body, "properties")
 

@@ -65,7 +65,11 @@ class EarlierRows:
         problems: list[str] = []
         for destination, uuids in self._skipped.items():
             if missing := (yield from _find_gaps(connection, destination, uuids)):
-                problems.append(_describe_gaps(destination, missing))
+                problems.append(
+                    f"vector searches miss {count_text(len(missing), 'skipped object')} of {destination.class_name}, "
+                    f"such as {missing[0]}, because an earlier write was cut off: "
+                    f"call {repair_call(destination.class_name, destination.tenant)}"
+                )
         if problems:
             raise WeaviateBaseError(f"All rows are sent or skipped, but {'. And '.join(problems)}")
 
@@ -82,14 +86,6 @@ def _find_gaps(connection: BaseConnection, destination: Destination, uuids: Pack
         level = logging.WARNING if isinstance(error, UnconfirmedGapsError) else logging.INFO
         log_gaps(name, tenant, f"The import could not check the vector index: {error}", level)
         return []
-
-
-def _describe_gaps(destination: Destination, missing: list[str]) -> str:
-    return (
-        f"vector searches miss {count_text(len(missing), 'skipped object')} of {destination.class_name}, "
-        f"such as {missing[0]}, because an earlier write was cut off: "
-        f"call {repair_call(destination.class_name, destination.tenant)}"
-    )
 
 
 def _stored_definition(destination: Destination) -> JsonObject | None:

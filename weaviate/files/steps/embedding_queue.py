@@ -50,10 +50,6 @@ class _Row(NamedTuple):
     position: int
     text: str | None
 
-    @property
-    def has_failed(self) -> bool:
-        return isinstance(self.read.entries[self.position][0], Exception)
-
 
 class EmbeddingQueue:
     """The last stage before `ready`. Rows leave it in their order, as soon as they have their vectors.
@@ -192,7 +188,7 @@ class EmbeddingQueue:
         embed = self._embeds[name]
         waiting = self._waiting[name]
         batch = list(islice(waiting, embed.batch_size))
-        rows = [row for row in batch if row.text and not row.has_failed]
+        rows = [row for row in batch if row.text and not isinstance(row.read.entries[row.position][0], Exception)]
         vectors = [_DRY_RUN_VECTOR] * len(rows)
         if rows and not self._job.is_dry:
             if (rate := self._job.rate) is not None:

@@ -12,7 +12,6 @@ from weaviate._core.objects import ObjectContent, differences
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write.write import Refusal
 from weaviate.connect.encoding import encode_json
-from weaviate.connect.flow import concurrently
 from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import ROW_ERRORS, CompactCounter, Note
@@ -28,7 +27,6 @@ if TYPE_CHECKING:
     from weaviate.files.steps.job_context import JobContext
     from weaviate.types import JsonObject
 
-_READS_AT_ONCE = 4
 _PAGE_SIZE = 1000
 _MOST_PAGES = 10
 
@@ -66,7 +64,7 @@ class OlderUuids:
         current = yield from self.find([(read.destination, [read.entries[place][1]]) for read, place, _ in rows])
         rows = [(read, place, uuids) for read, place, uuids in rows if read.entries[place][1] not in current]
         owned = {uuid for read in parts for _, uuid, _ in read.entries} if rows else set[str]()
-        stored = yield from self._read_former_objects(rows, existing)
+        stored = yield from self._job.look_up.read_each(self._job.main, _unclear_uuids(rows, existing))
         for read, position, uuids in rows:
             values, uuid, vector = read.entries[position]
             for older in filter(existing.__contains__, uuids):
@@ -75,20 +73,6 @@ class OlderUuids:
                 if self._claim(older, uuid):
                     read.change(position, values, str(older), vector)
                     break
-
-    def _read_former_objects(
-        self, rows: Sequence[tuple[ReadPart, int, list[str]]], existing: set[str]
-    ) -> Flow[dict[str, JsonObject | None]]:
-        """Read the objects whose uuid does not tell which row they hold, and return them by uuid."""
-        wanted: dict[str, Destination] = {
-            str(uuid): read.destination
-            for read, _, uuids in rows
-            for uuid in uuids
-            if isinstance(uuid, FormerUuid) and uuid.unhashed and uuid in existing
-        }
-        flows = [self._job.look_up.read(place.class_name, place.tenant, uuid) for uuid, place in wanted.items()]
-        objects = (yield from concurrently(flows, _READS_AT_ONCE)) if flows else []
-        return dict(zip(wanted, objects, strict=True))
 
     def find(self, wanted: Sequence[tuple[Destination, Iterable[str]]]) -> Flow[set[str]]:
         """Return the wanted uuids that exist.
@@ -112,6 +96,12 @@ class OlderUuids:
             self._claimed.add([older + uuid])
             return True
         return self._claimed.add([older + uuid], 0) != [0]
+
+
+def _unclear_uuids(rows: Sequence[tuple[ReadPart, int, list[str]]], existing: set[str]) -> list[str]:
+    """Return the uuids that don't tell which row their object holds. Only the main destination has such rows."""
+    former = (uuid for _, _, uuids in rows for uuid in uuids if isinstance(uuid, FormerUuid) and uuid.unhashed)
+    return list(dict.fromkeys(str(uuid) for uuid in former if uuid in existing))
 
 
 def _is_other_row(objects: Mapping[str, JsonObject | None], uuid: FormerUuid, read: ReadPart, values: Any) -> bool:
@@ -149,26 +139,26 @@ class FormerRows:
     def __init__(self, job: JobContext, older: OlderUuids) -> None:
         self._job = job
         self._older = older
-        self._indexes: dict[Destination, _Index] = {}
+        self._index: _Index | None = None
         self._owned = CompactCounter()
         """The uuids of the rows so far. A row whose cell is really empty has the same values, and owns its object."""
 
     def check(self, parts: Sequence[ReadPart]) -> Flow[None]:
         """Raise `Refusal` if the uuid of a row is new, and another object has the values that the row had then."""
-        parts = [read for read in parts if may_have_former_rows(read.destination)]
+        destination = self._job.main
+        if not may_have_former_rows(destination):
+            return
         for read in parts:
             self._owned.add(read.uuids())
         for read in parts:
-            destination = read.destination
             if not (rows := list(_former_rows(read))):
                 continue
             existing = yield from self._older.find([(destination, [uuid for _, uuid, _ in rows])])
             names = destination.reader.properties.values()
-            new = [(position, values) for position, uuid, values in rows if uuid not in existing]
-            if new and destination not in self._indexes:
-                self._indexes[destination] = yield from self._read_objects(destination)
-            for position, values in new:
-                for stored in self._indexes[destination].get(_index_key(destination, values), ()):
+            for position, _, values in (row for row in rows if row[1] not in existing):
+                if self._index is None:
+                    self._index = yield from self._read_objects(destination)
+                for stored in self._index.get(_index_key(destination, values), ()):
                     is_free = self._owned.add([stored["id"]], 0) == [0]
                     if is_free and values and not _differs(destination, stored, values, names):
                         raise Refusal(_message(read, position, stored["id"]))

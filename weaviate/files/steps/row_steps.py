@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections import deque
 from contextlib import contextmanager
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.terminal import progress_bar
 from weaviate._write import rules
 from weaviate._write.marks import READ, marks_of_many
-from weaviate._write.write import Target, Write, model_of
+from weaviate._write.write import Write, model_of
 from weaviate.data.queued_writes import uuid_in
 from weaviate.files.import_report import ROW_ERRORS
 from weaviate.files.rows import Part, detached
@@ -95,7 +96,7 @@ class RowSteps:
         request = self._job.request
         while self.waiting:
             if request.if_exists == "skip" and callable(request.vector):
-                _compute_vectors(self.waiting[0], request.vector)
+                self.waiting[0] = _with_vectors(self.waiting[0], request.vector)
             self._pass_on(self.waiting.popleft())
         if self._stored:
             for read in (yield from self._stored.check(is_last=is_last)):
@@ -160,7 +161,17 @@ class WriteRules(Step):
 
     def run(self, parts: list[ReadPart]) -> Flow[list[ReadPart]]:
         for read in parts:
-            yield from _apply_rules(self._job.target_of(read.destination), read)
+            target = self._job.target_of(read.destination)
+            writes = list(_marked_rows(read))
+            if read.destination.reader.uuids.has_key:
+                yield from target.read_ahead([it for _, it in writes if it.marks & READ and it.vector is None])
+            for position, write in writes:
+                try:
+                    yield from rules.check(target, write)
+                except ROW_ERRORS as error:
+                    read.fail(position, error)
+                else:
+                    read.change(position, write.values, read.entries[position][1], write.vector)
         return parts
 
 
@@ -178,30 +189,13 @@ def _marked_rows(read: ReadPart) -> Iterator[tuple[int, Write]]:
                 yield position, write
 
 
-def _apply_rules(target: Target, read: ReadPart) -> Flow[None]:
-    """Correct the rows of a chunk, and put an error in place of the properties of each that is refused."""
-    writes = list(_marked_rows(read))
-    if read.destination.reader.uuids.has_key:
-        yield from target.read_ahead([write for _, write in writes if write.marks & READ and write.vector is None])
-    for position, write in writes:
+def _with_vectors(read: ReadPart, compute: Callable[[Any], Any]) -> ReadPart:
+    """Call the user's `vector` function, which gets only the rows that are not skipped."""
+    read = replace(read, entries=list(read.entries))
+    for position, (values, uuid, _) in enumerate(read.entries):
         try:
-            yield from rules.check(target, write)
+            if not isinstance(values, Exception):
+                read.change(position, values, uuid, detached(compute(read.part.given(position))))
         except ROW_ERRORS as error:
             read.fail(position, error)
-        else:
-            read.change(position, write.values, read.entries[position][1], write.vector)
-
-
-def _compute_vectors(read: ReadPart, compute: Callable[[Any], Any]) -> None:
-    """Call the user's `vector` function, which gets only the rows that are not skipped."""
-    entries = [_with_vector(entry, compute, read.part.given(position)) for position, entry in enumerate(read.entries)]
-    for position, entry in enumerate(entries):
-        read.change(position, *entry)
-
-
-def _with_vector(entry: Entry, compute: Callable[[Any], Any], item: Any) -> Entry:
-    values, uuid, _ = entry
-    try:
-        return entry if isinstance(values, Exception) else (values, uuid, detached(compute(item)))
-    except ROW_ERRORS as error:
-        return error, uuid, None
+    return read

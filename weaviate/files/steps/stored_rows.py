@@ -49,7 +49,7 @@ if TYPE_CHECKING:
 
 _WAITING_SECONDS = 1.0
 _REUSE_SECONDS = 10.0
-"""The same with `embed`, where each lookup pays for a check of the model."""
+"""The rows of a stream wait this long with `embed`, where each lookup pays for a check of the model."""
 _HELD_BYTES = 4 * PART_BYTES
 
 _IN_A_SYNC = "An update takes no delete_missing, so a sync keeps such a value only if its rows have it"

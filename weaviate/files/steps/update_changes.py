@@ -61,18 +61,16 @@ class Changes:
     """Builds a `Change` for each row of an update. `tenant` is the call's argument, not the client's default."""
 
     def __init__(self, job: JobContext, tenant: str | None) -> None:
-        self._connection = connection = job.connection
         self._request = job.request
         self._tenant = tenant
-        self._level = job.level
+        self._job = job
         self._main = job.main
-        self._say = job.say
         self._definition = definition = job.main.plan.definition
         self._known = properties_by_name(definition or {})
         is_hidden = definition is None and job.main.may_have_objects
         self.definition: JsonObject | None = None if is_hidden else (definition or {"properties": []})
         """The class, which has no properties if it does not exist. None if the client may not read it."""
-        never_blank = harmed_by_blank_texts(definition or {}, connection.apis.release)
+        never_blank = harmed_by_blank_texts(definition or {}, job.connection.apis.release)
         self.vectors = KeptVectors(job.request.class_name, self.definition, never_blank)
 
     def of_part(self, read: ReadPart) -> list[Change]:
@@ -91,7 +89,7 @@ class Changes:
                 change = Change(number, body, {}, error=error)
             if self._request.creates:
                 subjects = self._request.given_class, change.typed
-                expiring = ExpiringClass.of(self._connection, change.body.get("tenant"), self._level, *subjects)
+                expiring = ExpiringClass.of(self._job.connection, change.body.get("tenant"), self._job.level, *subjects)
                 change = change._replace(expiring=expiring)
             found.append(change._replace(line=part.lines[position] if part.lines else None, embedded=embedded))
         return found
@@ -112,7 +110,7 @@ class Changes:
             if isinstance(error := read.entries[0][0], ValueError):
                 if isinstance(error, UnclearNumberError):
                     raise error
-                self._say(Note(str(error)))
+                self._job.say(Note(str(error)))
             ((values, uuid, vector),) = reader.read(replace(read.part, rows=[omit(row, *as_given)]))
             if not isinstance(values, Exception):
                 values |= {reader.properties.get(name) or name: row[name] for name in as_given}
@@ -178,10 +176,6 @@ class Changes:
         from weaviate.classes.record import knows_uuid, uuid_of
 
         return uuid_of(item) if knows_uuid(item) else ""
-
-    def warn(self, change: Change) -> None:
-        """Warn before a change is sent, if its result is probably not what the program means."""
-        self.vectors.warn(change.body, self._connection.apis.release)
 
     def _patch_values(
         self, read: ReadPart, position: int, item: Any, creation: JsonObject
@@ -280,7 +274,7 @@ class Changes:
                 if isinstance(self._request.given_class, type) and not is_nested:
                     advice += f". {EXTRA_KEYS_ADVICE}"
                 raise ValueError(f"{problem} {advice}")
-            self._say(Note(f"{problem} The server adds what is missing"))
+            self._job.say(Note(f"{problem} The server adds what is missing"))
 
     def creation(self, change: Change) -> JsonObject:
         """Return the body that an upsert sends if the object is missing. Unlike the patch, it may have defaults."""

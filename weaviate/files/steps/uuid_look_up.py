@@ -19,7 +19,7 @@ from functools import cached_property, partial
 from itertools import compress
 from typing import TYPE_CHECKING, NamedTuple
 
-from weaviate._core.definitions import replication_factor
+from weaviate._core.definitions import ABOUT, replication_factor
 from weaviate._server.catalog import check_loaded, is_loading, when_loaded
 from weaviate._server.error_texts import EXISTS, has_no_replicas, is_tenant_missing
 from weaviate._server.listed_vectors import ListedVectors
@@ -48,7 +48,6 @@ if TYPE_CHECKING:
     from weaviate.files.steps.destination import Destination
     from weaviate.types import JsonObject
 
-_UUIDS_PER_DRY_RUN = 1000
 _UUIDS_PER_QUERY = 1000
 _REQUESTS_AT_ONCE = 4
 _PAGE_SIZE = 500
@@ -155,7 +154,7 @@ class UuidLookUp:
     ) -> Flow[dict[str, JsonObject | None]]:
         """Do as `read` for several objects, and return them by uuid."""
         flows = [self.read(destination.class_name, destination.tenant, uuid) for uuid in uuids]
-        return dict(zip(uuids, (yield from concurrently(flows, at_once)), strict=True))
+        return dict(zip(uuids, (yield from concurrently(flows, at_once)), strict=True)) if flows else {}
 
     def listed(
         self, destination: Destination, uuids: Iterable[str], include: str | None
@@ -184,7 +183,10 @@ class UuidLookUp:
                 rows |= yield from self._queries.find(
                     destination.class_name, destination.tenant, by_uuids(some), len(some), selected
                 )
-        return {uuid: {name: _uuids_in(row, name) for name in names} for uuid, row in rows.items()}
+        return {
+            uuid: {name: [it[ABOUT]["id"] for it in row.get(name) or ()] for name in names}
+            for uuid, row in rows.items()
+        }
 
     def exists_after_all(self, name: str, tenant: str | None, uuid: str) -> Flow[bool]:
         """Double-check an object that an earlier request reported as missing. Return True if it does exist.
@@ -219,7 +221,7 @@ class UuidLookUp:
             self._may_query = getattr(error, "status_code", None) != 403
         if found is None:
             found = set[str]()
-            stored = yield from self._one_by_one(name, tenant, uuids)
+            stored = yield from self.retry(partial(self._by_heads, name, tenant, uuids), name)
         else:
             stored = yield from self._overlooked(place, [uuid for uuid in uuids if uuid not in found])
         if expiring and stored:
@@ -243,11 +245,11 @@ class UuidLookUp:
     def _stored_on_replicas(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
         """Return the uuids that are stored at the consistency level, of those that a query has not found."""
         found = set[str]()
-        for start in range(0, len(uuids), _UUIDS_PER_DRY_RUN):
-            some = uuids[start : start + _UUIDS_PER_DRY_RUN]
+        for start in range(0, len(uuids), _UUIDS_PER_QUERY):
+            some = uuids[start : start + _UUIDS_PER_QUERY]
             on_replicas = yield from self._on_replicas(name, tenant, some)
             if on_replicas is None:
-                found |= yield from self._one_by_one(name, tenant, some)
+                found |= yield from self.retry(partial(self._by_heads, name, tenant, some), name)
             elif on_replicas:
                 found |= yield from self.retry(partial(self._decide, name, tenant, on_replicas), name)
         return found
@@ -305,10 +307,6 @@ class UuidLookUp:
         yield from check_level(name, tenant, level)  # a dry run leaves out replicas that don't answer
         return found.intersection(uuids)
 
-    def _one_by_one(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
-        """Return the uuids that exist, using one HEAD request for each. Retries transient errors."""
-        return self.retry(partial(self._by_heads, name, tenant, uuids), name)
-
     def _by_heads(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
         """Return the uuids that HEAD requests find. Missing uuids are checked again if the class was still loading."""
         first = yield from self._head(name, tenant, uuids[0])
@@ -341,8 +339,3 @@ class UuidLookUp:
         from weaviate._query.stages import QueryApi  # other imports need no graphql-core
 
         return QueryApi(self._connection)
-
-
-def _uuids_in(row: JsonObject, name: str) -> list[str]:
-    targets: list[JsonObject] = row.get(name) or []
-    return [target["_additional"]["id"] for target in targets]

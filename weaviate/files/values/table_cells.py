@@ -13,6 +13,7 @@ from weaviate._core.arguments import PRIMITIVE_TYPES
 from weaviate._core.definitions import data_type_of, properties_by_name
 from weaviate._core.imports import optional_package
 from weaviate._core.objects import Base64, ColumnVector
+from weaviate.files.values.empty_values import MAX_DEPTH
 from weaviate.types import is_list_or_tuple, is_object
 from weaviate.version import install_command
 
@@ -23,7 +24,6 @@ PLAIN_TYPES = frozenset({str, int, float, bool, NoneType})
 """Values of these types are sent as they are."""
 
 _DATABASE_TYPES = (Decimal, bytes, bytearray, memoryview)
-_MAX_DEPTH = 20
 _UUID_BYTES = 16
 _BEACON = "weaviate://"
 
@@ -195,7 +195,7 @@ def from_database(value: Any, parents: tuple[int, ...] = ()) -> Any:
     if isinstance(value, (bytes, bytearray)) or (isinstance(value, memoryview) and value.format in "Bc"):
         return Base64.of(bytes(cast("bytes", value)))
     given = cast("Any", value)
-    if id(given) in parents or len(parents) > _MAX_DEPTH:
+    if id(given) in parents or len(parents) > MAX_DEPTH:
         return given
     if is_object(given) and not PLAIN_TYPES.issuperset(map(type, given.values())):
         return {name: from_database(item, (*parents, id(given))) for name, item in given.items()}
