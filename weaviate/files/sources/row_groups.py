@@ -35,15 +35,18 @@ class RowGroups:
         self._row_of = row_of
         self._batch_size = batch_size or PART_ROWS
         self._compute = request.compute if request.has_functions else None
-        self._rows = list[Any]()
-        self._items = list[Any]()
-        self._computed = list[Any]()
-        self._sent = dict[int, Sent | None]()
         self._holds_typed = bool(request.given_vectors.declared)  # such rows wait for a lookup or the model anyway
         self._count = 0
+        self._keeps_items = request.defers_vectors
+        self._start_part()
+
+    def _start_part(self) -> None:
+        self._rows: list[Any] = []
+        self._items: list[Any] = []
+        self._computed: list[Any] = []
+        self._sent: dict[int, Sent | None] = {}
         self._bytes = 0
         self._deadline = monotonic() + _MAX_WAIT_SECONDS
-        self._keeps_items = request.defers_vectors
 
     def add(self, item: Any) -> bool:
         """Add an object. Return True if the caller must `take` and process the buffered rows before the next object."""
@@ -105,12 +108,7 @@ class RowGroups:
     def take(self) -> Part:
         """Return the buffered rows as a `Part` (a chunk of rows), which may be empty, and start a new buffer."""
         part = Part(self._rows, (), self._items, computed=self._computed, size=self._bytes, sent=self._sent or None)
-        self._rows = []
-        self._items = []
-        self._computed = []
-        self._sent = {}
-        self._deadline = monotonic() + _MAX_WAIT_SECONDS
-        self._bytes = 0
+        self._start_part()
         return part
 
     def parts(self, objects: Iterable[Any]) -> Iterator[Part]:

@@ -8,7 +8,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import count_text
-from weaviate._core.definitions import data_type_of, properties_by_name, vectorizers
+from weaviate._core.definitions import data_type_of, vectorizers
 from weaviate._core.uuids import PackedUuids
 from weaviate.data.index_flush import try_to_flush
 from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, log_gaps, repair_call
@@ -36,7 +36,8 @@ class EarlierRows:
     def note_sent(self, destination: Destination, cuts: CutWrites | None, *, has_vectors: bool) -> None:
         """Record that rows are going to be sent. If they may replace stored objects, have `cuts` search before."""
         may_have_vectors = has_vectors or _may_get_vectors(destination)
-        if may_have_vectors or _has_places(destination):
+        properties = (destination.plan.definition or {}).get("properties") or ()
+        if may_have_vectors or "geoCoordinates" in map(data_type_of, properties):
             self._indexed[destination] = None
         if cuts and may_have_vectors and _may_replace(destination):
             cuts.watch(destination.class_name, destination.tenant, _stored_definition(destination))
@@ -104,7 +105,3 @@ def _may_get_vectors(destination: Destination) -> bool:
     """Return True if the server may compute a vector for a row."""
     definition = destination.plan.definition
     return definition is None or bool(vectorizers(definition))
-
-
-def _has_places(destination: Destination) -> bool:
-    return "geoCoordinates" in map(data_type_of, properties_by_name(destination.plan.definition or {}).values())

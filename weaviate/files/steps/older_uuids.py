@@ -156,14 +156,15 @@ class FormerRows:
             existing = yield from self._older.find([(destination, [uuid for _, uuid, _ in rows])])
             names = destination.reader.properties.values()
             for position, _, values in (row for row in rows if row[1] not in existing):
-                if self._index is None:
-                    self._index = yield from self._read_objects(destination)
-                for stored in self._index.get(_index_key(destination, values), ()):
+                index = yield from self._read_objects(destination)
+                for stored in index.get(_index_key(destination, values), ()):
                     is_free = self._owned.add([stored["id"]], 0) == [0]
                     if is_free and values and not _differs(destination, stored, values, names):
                         raise Refusal(_message(read, position, stored["id"]))
 
     def _read_objects(self, destination: Destination) -> Flow[_Index]:
+        if self._index is not None:
+            return self._index
         pager = TenantPager(self._job.connection, destination.class_name, destination.tenant, _PAGE_SIZE, None)
         index: _Index = defaultdict(list)
         after = ""
@@ -178,6 +179,7 @@ class FormerRows:
         except WeaviateBaseError as error:
             if not is_tenant_missing(str(error)):
                 report_unread(self._job, error)
+        self._index = index
         return index
 
 

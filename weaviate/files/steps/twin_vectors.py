@@ -66,15 +66,13 @@ class TwinVectors(Step):
             own = [(read, position) for read, position in rows if read.destination is destination]
             stored = yield from self._read(destination, [read.entries[position][1] for read, position in own])
             target = self._job.target_of(destination)
+            key = destination.plan.columns.get(UUID_COLUMN)
+            may_have_twins = has_only_default_vector(destination.plan.definition) and key and is_uuid(key.first)
             for read, position in own:
                 if found := stored.get(read.entries[position][1]):
                     with suppress(*ROW_ERRORS):  # the row fails when it is sent
                         yield from self._check(target, read, position, found)
-                elif (
-                    _is_twin(read, position)
-                    and (key := destination.plan.columns.get(UUID_COLUMN))
-                    and is_uuid(key.first)
-                ):
+                elif may_have_twins and not is_mapping(read.entries[position][2]):
                     self._say_unknown()
         return parts
 
@@ -115,8 +113,3 @@ class TwinVectors(Step):
             "If you have changed the texts of an export, drop that column too. Otherwise, name it"
         )
         self._job.say(Note(text, "vector", "vector"))
-
-
-def _is_twin(read: ReadPart, position: int) -> bool:
-    """Return True if a row has only an unnamed vector, for a class whose only vector is named `default`."""
-    return has_only_default_vector(read.destination.plan.definition) and not is_mapping(read.entries[position][2])

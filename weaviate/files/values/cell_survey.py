@@ -446,14 +446,11 @@ def _list_test(kinds: tuple[type, ...]) -> Callable[[str], bool]:
             items: Any = read_structure(cell)
         except (ValueError, SyntaxError, RecursionError, MemoryError):
             return False
-        return is_list(items) and all(type(item) in kinds and not _is_long(item) for item in items)
+        if not (is_list(items) and all(type(item) in kinds for item in items)):
+            return False
+        return all(abs(item) <= LARGEST_INT for item in items if type(item) is int)  # the server may round others
 
     return check
-
-
-def _is_long(item: Any) -> bool:
-    """Return True for an integer beyond 2**53, which the server may round."""
-    return type(item) is int and abs(item) > LARGEST_INT
 
 
 _TESTS: dict[str, Callable[[str], bool]] = {
