@@ -1,4 +1,4 @@
-"""An import does not write if an unknown keyword seems to say what is written or where."""
+"""An unknown keyword stops an import, and the error names the argument that may be meant."""
 
 import asyncio
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from difflib import get_close_matches
 from numbers import Number
 from typing import TYPE_CHECKING
 
@@ -123,7 +124,9 @@ def _meaning(keyword: str, value: object) -> str | None:
     if _is_other_name(subject[-1], "vector") and not isinstance(value, Number | None):
         return "vector"
     # `columns` is the last, because keywords such as `uuid_column` have its name too.
-    return next((name for name in ("tenant", "uuid", "vector", "null", "rename", "columns") if name in whole), None)
+    names = ["tenant", "uuid", "vector", "null", "rename", "columns"]
+    found = [name for name in names if name in whole] or get_close_matches(whole, names, cutoff=0.85)
+    return found[0] if found else None
 
 
 def _is_other_name(text: str, meant: str) -> bool:
