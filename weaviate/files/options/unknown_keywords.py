@@ -125,8 +125,8 @@ def _meaning(keyword: str, value: object) -> str | None:
         return "vector"
     # `columns` is the last, because keywords such as `uuid_column` have its name too.
     names = ["tenant", "uuid", "vector", "null", "rename", "columns"]
-    found = [name for name in names if name in whole] or get_close_matches(whole, names, cutoff=0.85)
-    return found[0] if found else None
+    found = [*filter(whole.__contains__, names), *get_close_matches(whole, names, cutoff=0.85)]
+    return next(iter(found), None)
 
 
 def _is_other_name(text: str, meant: str) -> bool:
