@@ -89,9 +89,9 @@ def test_a_given_separator_wins_over_the_line_that_names_one(stored):
 def test_advice_counts_the_line_that_names_the_separator(stored):
     content = "sep=;\nStock;March\ntitle;price;pages\nWaves;12.5;\nSalt;1200;\nSea;4;3\n"
     with pytest.raises(ValueError, match=r"line 2 has 2 cells and line 3 has 3.*skip_lines=2"):
-        stored("stock.csv", content)
+        stored("stock.csv", content, "Stock")
 
-    assert stored("stock.csv", content, skip_lines=2)[0] == WAVES
+    assert stored("stock.csv", content, "Stock", skip_lines=2)[0] == WAVES
 
 
 def test_excel_files(client, tmp_path):
