@@ -27,12 +27,11 @@ class ContentUuids:
     """Derives uuids from the content of rows. The content is the dict of properties that is hashed.
 
     These uuids must never change, because a repeated import relies on them to avoid duplicates.
-    `properties`: the name of the property of each column.
     """
 
-    def __init__(self, plan: ImportPlan, properties: Mapping[str, str | None]) -> None:
+    def __init__(self, plan: ImportPlan) -> None:
         self._is_file = plan.layout.is_file
-        self._properties = properties
+        self._properties = properties = plan.property_names()
         self._class_name = plan.request.class_name
         self._tenant = plan.request.tenant
         row_names = plan.request.row_names

@@ -35,15 +35,18 @@ class RowGroups:
         self._row_of = row_of
         self._batch_size = batch_size or PART_ROWS
         self._compute = request.compute if request.has_functions else None
-        self._rows = list[Any]()
-        self._items = list[Any]()
-        self._computed = list[Any]()
-        self._sent = dict[int, Sent | None]()
         self._holds_typed = bool(request.given_vectors.declared)  # such rows wait for a lookup or the model anyway
         self._count = 0
+        self._keeps_items = request.defers_vectors
+        self._start_part()
+
+    def _start_part(self) -> None:
+        self._rows: list[Any] = []
+        self._items: list[Any] = []
+        self._computed: list[Any] = []
+        self._sent: dict[int, Sent | None] = {}
         self._bytes = 0
         self._deadline = monotonic() + _MAX_WAIT_SECONDS
-        self._keeps_items = request.defers_vectors
 
     def add(self, item: Any) -> bool:
         """Add an object. Return True if the caller must `take` and process the buffered rows before the next object."""
@@ -77,13 +80,9 @@ class RowGroups:
         kept = detached(item) if self._keeps_items and not sent else item
         is_flat = row.__class__ is dict and _IMMUTABLE.issuperset(map(type, row.values()))
         self._bytes += sum(len(each) for each in row.values() if each.__class__ is str) if is_flat else size_of(row)
-        return row, kept, is_flat and row is not item and (not sent or self._may_buffer(sent))
-
-    def _may_buffer(self, sent: Sent) -> bool:
-        """Return True if a typed object can wait for its uuid. Usually it can't: the next object may refer to it."""
-        if not self._holds_typed:
-            return False
-        return not refers_to_itself(type(sent.model))
+        # A typed object usually can't wait for its uuid, because the next object may refer to it.
+        needs_uuid = sent and (not self._holds_typed or refers_to_itself(type(sent.model)))
+        return row, kept, is_flat and row is not item and not needs_uuid
 
     def _plain_copy(self, item: JsonObject) -> JsonObject | None:
         """Return a copy of a dict row, and add its size to the count of buffered bytes in the same pass.
@@ -109,12 +108,7 @@ class RowGroups:
     def take(self) -> Part:
         """Return the buffered rows as a `Part` (a chunk of rows), which may be empty, and start a new buffer."""
         part = Part(self._rows, (), self._items, computed=self._computed, size=self._bytes, sent=self._sent or None)
-        self._rows = []
-        self._items = []
-        self._computed = []
-        self._sent = {}
-        self._deadline = monotonic() + _MAX_WAIT_SECONDS
-        self._bytes = 0
+        self._start_part()
         return part
 
     def parts(self, objects: Iterable[Any]) -> Iterator[Part]:
