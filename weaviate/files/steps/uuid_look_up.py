@@ -179,7 +179,7 @@ class UuidLookUp:
             where = combined("Or", *equal)
             find = partial(self._queries.find, destination.class_name, destination.tenant, where, _UUIDS_PER_QUERY)
             with suppress(TypeError, ValueError, UnexpectedStatusCodeException, WeaviateGraphQLError):
-                rows = yield from self._patience.retry_flow(partial(find, [name]), destination.class_name)
+                rows = yield from self.retry(partial(find, [name]), destination.class_name)
                 found |= {uuid: row[name] for uuid, row in rows.items()}
         return found
 
