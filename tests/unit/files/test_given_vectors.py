@@ -236,16 +236,22 @@ def test_other_values_are_rejected(books, vector, message):
         {"vectors": VECTORS},
         {"vectors": len},
         {"vectors": True},
-        {"title_embeddings": "title"},
         {"embeddings": iter(VECTORS)},
         {"vecor": "title"},
         {"embedding_column": "title"},
-        {"x": SHAPES["matrix"]},
     ],
     ids=lambda option: next(iter(option)),
 )
 def test_vectors_under_another_keyword_are_not_lost(books, option):
     with pytest.raises(TypeError, match="pass the vectors as vector="):
+        books.load(ROWS, **option)
+
+    assert not books.client.schema.exists("Book")
+
+
+@pytest.mark.parametrize("option", [{"title_embeddings": "title"}, {"x": SHAPES["matrix"]}])
+def test_vectors_under_any_other_keyword_stop_the_import(books, option):
+    with pytest.raises(TypeError, match="has no argument"):
         books.load(ROWS, **option)
 
     assert not books.client.schema.exists("Book")

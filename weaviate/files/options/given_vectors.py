@@ -12,7 +12,7 @@ from weaviate._core.hints import describe_vectors
 from weaviate._core.objects import vectors_in
 from weaviate._core.uuids import is_blank
 from weaviate._server.embed import Embed, text_name
-from weaviate.types import is_list_or_tuple, is_mapping
+from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -184,12 +184,3 @@ def _has_items(value: Any) -> bool:
     if hasattr(value, "shape"):
         return bool(value.shape)
     return hasattr(value, "__len__") and not isinstance(value, (str, bytes))
-
-
-def is_matrix(value: Any) -> bool:
-    """Return True for a list of vectors, an array with several axes, or a dict that has one of those."""
-    if isinstance(value, Mapping):
-        return any(map(is_matrix, cast("JsonObject", value).values()))
-    if is_list_or_tuple(value) and value and _has_items(value[0]) and not is_mapping(value[0]):
-        return isinstance(next(iter(value[0]), None), Number)
-    return len(getattr(value, "shape", ())) > 1
