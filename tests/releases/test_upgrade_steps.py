@@ -181,6 +181,20 @@ def test_update_objects_takes_a_text_out_of_its_vector():
 # Imports and exports
 
 
+def test_a_writer_that_leaves_out_the_old_vector_replaces_whole_objects(client):
+    large = {"large": {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}}
+    client.schema.apply({**POST, "vectorConfig": large})
+    rows = [{"code": "eels"}]
+    client.batch.import_objects(rows, "Post", uuid="code", vector={"": [[1, 0]], "large": [[1, 0, 0]]})
+    with pytest.raises(ValueError, match="would erase the vector"):
+        client.batch.import_objects(rows, "Post", uuid="code", vector={"large": [[0, 1, 0]]})
+
+    client.batch.import_objects(rows, "Post", uuid="code", vector={"large": [[0, 1, 0]]}, if_exists="replace")
+
+    [eels] = (each for each in client.data_object.iterate("Post", include=["vector"]) if each.get("vectors"))
+    assert (eels.get("vector"), eels["vectors"]) == (None, {"large": [0, 1, 0]})
+
+
 def test_without_detected_types_a_file_gives_the_object_that_0_23_0_stored(client):
     books = saved("books.csv", "Title,pages\nTides,90\n")
 
