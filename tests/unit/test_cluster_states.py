@@ -12,6 +12,7 @@ import weaviate
 from tests.support.cluster import ClusterNode
 from tests.support.definitions import typed
 from tests.support.stand_ins import URL, Clock, answer
+from weaviate import classes as wv
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateTimeoutError
 
 IDS = [str(UUID(int=number << 124)) for number in range(1, 9)]
@@ -251,6 +252,105 @@ def test_without_queries_an_import_does_not_believe_a_starting_node_either():
     node.client.batch.import_objects(PAID, "Note", if_exists="skip")
 
     assert node.statuses() == ["old"] * 7 + ["paid"]
+
+
+@pytest.mark.parametrize("factor", [1, 3])
+@pytest.mark.parametrize("is_starting", [False, True])
+def test_without_queries_an_import_erases_no_value_that_a_starting_node_hides(factor, is_starting):
+    node = Node(7, factor=factor)
+    node.loading_until = node.clock() + 20 * is_starting
+    node.refused = ("POST /v1/graphql", "POST /v1/grpc-web/weaviate.v1.Weaviate/Search")
+
+    with pytest.raises(ValueError, match="a row would erase status"):
+        node.client.batch.import_objects([{"id": IDS[0], "remark": "late"}], "Note")
+
+    assert node.statuses() == ["old"] * 7
+
+
+class Note(wv.Model):
+    __collection__ = "Note"
+    status: wv.Text = wv.Text("status")
+    remark: wv.Text = wv.Text("remark")
+
+
+def in_a_block(client, notes):
+    with client.batch as batch:
+        for note in notes:
+            batch.add_data_object(note, uuid=note.uuid)
+
+
+def in_an_import(client, notes):
+    client.batch.import_objects(notes, Note, uuid=lambda note: note.uuid, if_exists="replace")
+
+
+def read_without_vectors(node, count):
+    """Give some notes their own vectors, and return them as a program has read and changed them."""
+    for uuid in IDS[:count]:
+        node.owner.data_object.update({}, "Note", uuid, vector=[1.0, 2.0])
+    notes = [node.owner.data_object.get_by_id(uuid, class_name=Note) for uuid in IDS[:count]]
+    for note in notes:
+        note.status = "paid"
+    return notes
+
+
+def statuses_and_vectors(node):
+    return [(properties["status"], vector) for properties, vector in node.own.objects().values()]
+
+
+@pytest.mark.parametrize("count", [1, 3])
+@pytest.mark.parametrize("write_back", [in_a_block, in_an_import])
+class TestObjectsThatAreWrittenBack:
+    def test_keep_the_vectors_that_a_starting_node_hides(self, write_back, count):
+        node = Node(count)
+        notes = read_without_vectors(node, count)
+        node.loading_until = node.clock() + 5
+
+        write_back(node.client, notes)
+
+        assert statuses_and_vectors(node) == [("paid", [1.0, 2.0])] * count
+
+    def test_keep_the_vectors_that_the_listing_replica_lacks(self, write_back, count):
+        leader = Node(count)
+
+        write_back(Node(0, leader=leader).client, read_without_vectors(leader, count))
+
+        assert statuses_and_vectors(leader) == [("paid", [1.0, 2.0])] * count
+
+
+def test_a_replacement_fails_if_a_starting_node_hides_the_vector_that_it_must_keep():
+    node = Node(1)
+    (note,) = read_without_vectors(node, 1)
+    node.loading_until = node.clock() + 20
+
+    with pytest.raises(UnexpectedStatusCodeException, match="which a node has not loaded yet"):
+        node.client.data_object.replace(note, upsert=True)
+
+    assert statuses_and_vectors(node) == [("old", [1.0, 2.0])]
+
+
+class BehindALoadBalancer(Node):
+    """Only reads reach the node that is starting."""
+
+    def while_loading(self, request):
+        return super().while_loading(request) if request.method == "GET" else None
+
+
+@pytest.mark.parametrize("sources", [["status", "remark"], ["status"]])
+def test_an_update_leaves_no_old_embedding_that_a_starting_node_hides(sources):
+    node = BehindALoadBalancer(0)
+    embed = weaviate.Embed(lambda texts: [[1.0, len(text)] for text in texts], sources)
+    node.owner.schema.delete_class("Note")
+    vectors = {"text": {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}}
+    properties = typed(status="text", remark="text")
+    node.owner.schema.create_class({"class": "Note", "properties": properties, "vectorConfig": vectors})
+    client = weaviate.Client(URL, transport=node, embed={"Note": embed})
+    client.data_object.create({"status": "old", "remark": "late"}, "Note", IDS[0])
+    node.loading_until = node.clock() + 20
+
+    with pytest.raises(UnexpectedStatusCodeException, match="which a node has not loaded yet"):
+        client.data_object.update({"status": ""}, "Note", IDS[0])
+
+    assert node.statuses() == ["old"]
 
 
 class WithoutAliases(Node):

@@ -19,7 +19,7 @@ from weaviate._core.definitions import (
 )
 from weaviate._core.hints import describe_vectors, did_you_mean
 from weaviate._core.objects import vector_fields, vectors_of
-from weaviate._server.catalog import FIRST_WITH_ALIASES, Catalog, look_up_class, resolve
+from weaviate._server.catalog import FIRST_WITH_ALIASES, Catalog, look_up_class, resolve, when_loaded
 from weaviate._server.embed import Embed, call_model, joined_text, text_names
 from weaviate._server.objects import get_object
 from weaviate.types import is_mapping
@@ -76,7 +76,8 @@ class DeclaredVector(NamedTuple):
         if self.is_removable:
             return patch | {"vector": []}
         name, tenant = patch["class"], patch.get("tenant")
-        stored = yield from get_object(patch["id"], name, include="vector", consistency_level=level, tenant=tenant)
+        read = get_object(patch["id"], name, include="vector", consistency_level=level, tenant=tenant)
+        stored = yield from when_loaded(name, read)
         if stored is None or self.found_in(vectors_of(stored)) is None:
             return patch
         raise ValueError(
@@ -134,9 +135,8 @@ class DeclaredClass:
         values = self.values_of(body["properties"])
         outdated = [vector for vector in self.lacking(body) if not values.keys().isdisjoint(vector.sources)]
         if any(source not in values for vector in outdated for source in vector.sources):
-            stored = yield from get_object(
-                body["id"], body["class"], consistency_level=level, tenant=body.get("tenant")
-            )
+            read = get_object(body["id"], body["class"], consistency_level=level, tenant=body.get("tenant"))
+            stored = yield from when_loaded(body["class"], read)
             if stored is None:
                 return body  # the patch reports the missing object
             values = section(stored, "properties") | values

@@ -9,9 +9,15 @@ from functools import lru_cache, partial
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, cast
 
 from weaviate._core.arguments import property_name_of
-from weaviate._core.definitions import UNNAMED, properties_by_name, vectors_by_name
+from weaviate._core.definitions import (
+    UNNAMED,
+    has_several_shards,
+    properties_by_name,
+    replication_factor,
+    vectors_by_name,
+)
 from weaviate._core.objects import vectors_in
-from weaviate._server.catalog import Catalog, ClassLookUp, look_up_class
+from weaviate._server.catalog import Catalog, ClassLookUp, look_up_class, when_loaded
 from weaviate._server.error_texts import is_forbidden
 from weaviate._server.listed_vectors import ListedVectors
 from weaviate._server.objects import Pager, get_object
@@ -196,11 +202,18 @@ class Target:
         with suppress(UnexpectedStatusCodeException):
             listed = yield from pager.listed(uuids, "vector")
             found = {item["id"]: item for item in listed}
+            # A list silently lacks what its replica has missed, and the objects of a shard that is away.
+            definition = yield from self.definition()
+            is_complete = replication_factor(definition) == 1 and not has_several_shards(definition)
             for write in writes:
-                write.stored = [found.get(write.uuid)]
+                if (item := found.get(write.uuid)) or is_complete:
+                    write.stored = [item]
 
     def read(self, uuid: str | None) -> Flow[JsonObject | None]:
-        """Return the stored object with its vectors, None if there is none, or `UNREADABLE`."""
+        """Return the stored object with its vectors, None if there is none, or `UNREADABLE`.
+
+        A starting node finds no object, so its 404 raises `ClassNotLoadedError`, after which jobs and blocks wait.
+        """
         if uuid is None or not (yield from self.look_up()).may_exist:
             return None
         catalog = Catalog.of(self.connection)
@@ -209,7 +222,8 @@ class Target:
             return UNREADABLE
         try:
             read = partial(get_object, uuid, self.class_name, consistency_level=self.level, tenant=self.tenant)
-            return (yield from read_with_fallback(self.connection, read, "vector", self.tenant))
+            flow = read_with_fallback(self.connection, read, "vector", self.tenant)
+            return (yield from when_loaded(self.class_name, flow))
         except UnexpectedStatusCodeException as error:
             if error.status_code == 422:  # the write itself creates the tenant, or reports it
                 return None

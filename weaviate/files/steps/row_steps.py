@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import deque
 from contextlib import contextmanager
+from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.terminal import progress_bar
@@ -160,7 +161,8 @@ class WriteRules(Step):
 
     def run(self, parts: list[ReadPart]) -> Flow[list[ReadPart]]:
         for read in parts:
-            yield from _apply_rules(self._job.target_of(read.destination), read)
+            target = self._job.target_of(read.destination)
+            yield from self._job.look_up.retry(partial(_apply_rules, target, read), target.class_name)
         return parts
 
 

@@ -9,6 +9,7 @@ import time
 from collections import deque
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -26,6 +27,7 @@ from weaviate._core.definitions import (
 from weaviate._core.error_causes import Cause, cause_of
 from weaviate._core.objects import vector_column, vectors_in, vectors_of
 from weaviate._core.uuids import PackedUuids, is_uuid, read_uuid
+from weaviate._server.catalog import when_loaded
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write import marks, rules
 from weaviate._write.imported_rows import ImportedRow, unreadable
@@ -179,7 +181,7 @@ class StoredRows:
             found = yield from self._read(is_last=is_last, is_whole=reuses)
             for row in self._doubtful:
                 if row.uuid in found.unclear or (yield from _seems_harmful(target, row, found)):
-                    yield from self._check_alone(target, row)
+                    yield from self._job.look_up.retry(partial(self._check_alone, target, row), target.class_name)
         except Refusal as refusal:
             self._refusal = refusal
             raise
@@ -193,7 +195,7 @@ class StoredRows:
         if row.uuid in self._passed:  # the last row of a key wins
             return
         expiring = ExpiringClass.of(job.connection, target.tenant, target.level, job.request.given_class)
-        if expiring and not (yield from expiring.has(row.uuid or "")):
+        if expiring and not (yield from when_loaded(target.class_name, expiring.has(row.uuid or ""))):
             return
         row.stored = None
         try:

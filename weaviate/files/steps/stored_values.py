@@ -133,13 +133,15 @@ class StoredValues:
     def _list(self, uuids: Sequence[str]) -> Flow[Found]:
         """Read by the REST API, which needs fewer permissions than GraphQL. Its lists come from one replica."""
         if self._level:
-            return Found({}, set(uuids))
+            return Found({}, set())  # `read` then asks the replicas which objects exist
         try:
             listed = yield from self._look_up.listed(self._destination, uuids, "vector" if self._vectors else None)
         except WeaviateBaseError as error:
             if self._destination.tenant is None or getattr(error, "status_code", None) != 403:
                 raise
-            return Found({}, set(uuids))  # a list needs the permission for all tenants, a read by uuid only for one
+            # A list needs the permission for all tenants, a read by uuid only for one.
+            existing = yield from self._look_up.find([(self._destination, uuids)])
+            return Found({}, existing[self._destination])
         return Found(listed, set())
 
 
