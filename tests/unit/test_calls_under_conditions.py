@@ -56,7 +56,7 @@ batch.create_object                  1       1      1      2      1        1!   
 batch.create_objects                 1       1      1      2      1        1!     1     1     1                2
 batch.create_references              1       1      1      1      1        1!     1     1     1                1
 batch.flush                          1       1      1      2      1        1!     1     1     1                2
-batch.import_objects                 4       3      5      4      5        4!    1!     4     4                5
+batch.import_objects                 3       3      3      3      4        4!    1!     3     4                5
 batch.import_objects:skip            3       3      3      3      3       10!     6     3     3                3
 batch.import_objects:skip_many       3       3      3      3      3       10!     6     3     3                3
 batch.update_objects                 2       4      2      2      4        2!     2     2     4                4
@@ -100,7 +100,7 @@ batch.create_object                 4     2       4!         6               6  
 batch.create_objects                4     2       4!         6               6                          6
 batch.create_references             P     4       4!         6              21                         21
 batch.flush                         4     2       4!         6               6                          6
-batch.import_objects                7     7       25        11              14                         10
+batch.import_objects                6     6       24        10              12                         14
 batch.import_objects:skip           6     6       24        10              12                         16
 batch.import_objects:skip_many      8     6       24        10              12                         16
 batch.update_objects                5     4       23        17              24                         21
@@ -144,7 +144,7 @@ batch.create_object                         1          1                  1     
 batch.create_objects                        1          1                  1             1!
 batch.create_references                     1          1                  1             1!
 batch.flush                                 1          1                  1             1!
-batch.import_objects                        6          6                  6            10!
+batch.import_objects                        5          5                  5             9!
 batch.import_objects:skip                   7          7                  7            10!
 batch.import_objects:skip_many              7          7                  7            16!
 batch.update_objects                        2          2                  2             2!
@@ -188,7 +188,7 @@ batch.create_object                                   1                     2   
 batch.create_objects                                  1                     2         4                      4
 batch.create_references                               1                     4         1                      1
 batch.flush                                           1                     2         4                      4
-batch.import_objects                                  7                     7         7                     10
+batch.import_objects                                  5                    10         6                      8
 batch.import_objects:skip                             7                    14         6                      9
 batch.import_objects:skip_many                        7                    14         6                      9
 batch.update_objects                                  2                     8         5                      5
@@ -232,7 +232,7 @@ batch.create_object                   1           1            1              1 
 batch.create_objects                  1           1            1              1                    1
 batch.create_references               1           1           1!             1!                   1!
 batch.flush                           1           1            1              1                    1
-batch.import_objects                  8           8           12             12                   13
+batch.import_objects                  7           7           11             11                   11
 batch.import_objects:skip             6           6           15             15                   15
 batch.import_objects:skip_many        6           6           21             21                   21
 batch.update_objects                  2           2           3!             3!                   3!

@@ -109,5 +109,5 @@ def test_the_requests_of_imports(client, make_class, monkeypatch):
     assert reads_of(rows) == 2  # the class, and a sample that shows it to be empty
     assert reads_of(rows[:100], if_exists="replace") == 3  # also the aliases
     assert reads_of(whole[:100]) == 3
-    assert reads_of(rows[:100]) == 6
+    assert reads_of(rows[:100]) == 5
     assert reads_of(rows) == 7  # for each 1,000 rows, a query and the class for its reference

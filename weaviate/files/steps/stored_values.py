@@ -106,7 +106,7 @@ class StoredValues:
             query.with_additional("lastUpdateTimeUnix")
         if level:
             query.with_additional("isConsistent").with_consistency_level(level)
-        rows = yield from QueryApi(self._connection).with_uuids(query, destination.tenant, uuids)
+        rows = yield from QueryApi(self._connection, knows_names=True).with_uuids(query, destination.tenant, uuids)
         phones = [name for name, item in self._properties.items() if data_type_of(item) == "phoneNumber"]
         found = {
             row[ABOUT]["id"].lower(): row[ABOUT] | {"properties": without_nulls(omit(row, ABOUT), phones)}
