@@ -188,8 +188,10 @@ def test_a_property_gives_the_uuids_of_its_name_without_a_warning(rows, client, 
 def test_the_advice_for_other_uuids_fits_the_rows(rows, code, client, tmp_path):
     client.data_object.create(Article(word_count=4))
 
-    with pytest.warns(UserWarning, match=re.escape(f"uuid=lambda row: generate_uuid5({code}, ")):
+    with pytest.raises(ValueError, match=re.escape(f"uuid=lambda row: generate_uuid5({code}, ")):
         client.batch.import_objects(ROWS[rows]("Tides", tmp_path), Article, uuid=Article.word_count)
+
+    assert list(stored(client, Article).values()) == [{"wordCount": 4}]
 
 
 def test_an_object_that_was_read_is_updated_under_its_own_uuid(client):
