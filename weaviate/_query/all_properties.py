@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, TypeAlias
 
-from weaviate._core.definitions import data_type_of, is_reference, properties_by_name
+from weaviate._core.definitions import ABOUT, data_type_of, is_reference, properties_by_name
 from weaviate._core.objects import without_nulls
 from weaviate._query.api_choice import choose_api
 from weaviate._query.workarounds.second_reads import remove_uuid, with_uuid
@@ -148,3 +148,14 @@ def _take_properties(row: JsonObject, properties: _Properties) -> JsonObject:
     values = {name: row.pop(name, None) for name in properties}
     phone_numbers = [name for name, definition in properties.items() if data_type_of(definition) == "phoneNumber"]
     return without_nulls(values, phone_numbers)
+
+
+def selection_of(definition: JsonObject) -> str:
+    """Return the GraphQL that selects the whole value of a property."""
+    if is_reference(definition):
+        fields = [f"... on {target} {{{ABOUT} {{id}}}}" for target in definition["dataType"]]
+    else:
+        nested = map(selection_of, properties_by_name(definition).values())
+        fields = [*SUBFIELDS.get(data_type_of(definition), ()), *nested]
+    name: str = definition["name"]
+    return f"{name} {{{' '.join(fields)}}}" if fields else name

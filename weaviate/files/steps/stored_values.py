@@ -18,7 +18,7 @@ from weaviate._core.definitions import (
     without_dropped_vectors,
 )
 from weaviate._core.objects import without_nulls
-from weaviate._query.all_properties import SUBFIELDS
+from weaviate._query.all_properties import selection_of
 from weaviate._query.stages import QueryApi
 from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns
@@ -156,17 +156,6 @@ class _ExactQuery(GetQuery[Any]):
     @property
     def _int_properties(self) -> dict[str, dict[str, JsonObject]]:
         return self._ints
-
-
-def selection_of(definition: JsonObject) -> str:
-    """Return the GraphQL that selects the whole value of a property."""
-    if is_reference(definition):
-        fields = [f"... on {target} {{{ABOUT} {{id}}}}" for target in definition["dataType"]]
-    else:
-        nested = map(selection_of, properties_by_name(definition).values())
-        fields = [*SUBFIELDS.get(data_type_of(definition), ()), *nested]
-    name: str = definition["name"]
-    return f"{name} {{{' '.join(fields)}}}" if fields else name
 
 
 def read_whole_objects(job: JobContext, uuids: Collection[str], doubtful: Collection[str]) -> Flow[Found]:

@@ -171,8 +171,8 @@ class UuidLookUp:
 
         The answer comes from one replica. It lacks the objects for which the query failed.
         """
+        from weaviate._query.all_properties import selection_of
         from weaviate._query.conditions import by_uuids
-        from weaviate.files.steps.stored_values import selection_of
 
         if not (self._may_query and self._has_queries):
             return {}
