@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections import deque
 from contextlib import contextmanager
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.terminal import progress_bar
 from weaviate._write import rules
 from weaviate._write.marks import READ, marks_of_many
-from weaviate._write.write import Write, model_of
+from weaviate._write.write import Target, Write, model_of
 from weaviate.data.queued_writes import uuid_in
 from weaviate.files.import_report import ROW_ERRORS
 from weaviate.files.rows import Part, detached
@@ -162,17 +163,21 @@ class WriteRules(Step):
     def run(self, parts: list[ReadPart]) -> Flow[list[ReadPart]]:
         for read in parts:
             target = self._job.target_of(read.destination)
-            writes = list(_marked_rows(read))
-            if read.destination.reader.uuids.has_key:
-                yield from target.read_ahead([it for _, it in writes if it.marks & READ and it.vector is None])
-            for position, write in writes:
-                try:
-                    yield from rules.check(target, write)
-                except ROW_ERRORS as error:
-                    read.fail(position, error)
-                else:
-                    read.change(position, write.values, read.entries[position][1], write.vector)
+            yield from self._job.look_up.retry(partial(_apply_rules, target, read), target.class_name)
         return parts
+
+
+def _apply_rules(target: Target, read: ReadPart) -> Flow[None]:
+    writes = list(_marked_rows(read))
+    if read.destination.reader.uuids.has_key:
+        yield from target.read_ahead([it for _, it in writes if it.marks & READ and it.vector is None])
+    for position, write in writes:
+        try:
+            yield from rules.check(target, write)
+        except ROW_ERRORS as error:
+            read.fail(position, error)
+        else:
+            read.change(position, write.values, read.entries[position][1], write.vector)
 
 
 def _marked_rows(read: ReadPart) -> Iterator[tuple[int, Write]]:

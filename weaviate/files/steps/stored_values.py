@@ -18,7 +18,7 @@ from weaviate._core.definitions import (
     without_dropped_vectors,
 )
 from weaviate._core.objects import without_nulls
-from weaviate._query.all_properties import SUBFIELDS
+from weaviate._query.all_properties import selection_of
 from weaviate._query.stages import QueryApi
 from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns
@@ -106,7 +106,7 @@ class StoredValues:
             query.with_additional("lastUpdateTimeUnix")
         if level:
             query.with_additional("isConsistent").with_consistency_level(level)
-        rows = yield from QueryApi(self._connection).with_uuids(query, destination.tenant, uuids)
+        rows = yield from QueryApi(self._connection, knows_names=True).with_uuids(query, destination.tenant, uuids)
         phones = [name for name, item in self._properties.items() if data_type_of(item) == "phoneNumber"]
         found = {
             row[ABOUT]["id"].lower(): row[ABOUT] | {"properties": without_nulls(omit(row, ABOUT), phones)}
@@ -133,13 +133,15 @@ class StoredValues:
     def _list(self, uuids: Sequence[str]) -> Flow[Found]:
         """Read by the REST API, which needs fewer permissions than GraphQL. Its lists come from one replica."""
         if self._level:
-            return Found({}, set(uuids))
+            return Found({}, set())  # `read` then asks the replicas which objects exist
         try:
             listed = yield from self._look_up.listed(self._destination, uuids, "vector" if self._vectors else None)
         except WeaviateBaseError as error:
             if self._destination.tenant is None or getattr(error, "status_code", None) != 403:
                 raise
-            return Found({}, set(uuids))  # a list needs the permission for all tenants, a read by uuid only for one
+            # A list needs the permission for all tenants, a read by uuid only for one.
+            existing = yield from self._look_up.find([(self._destination, uuids)])
+            return Found({}, existing[self._destination])
         return Found(listed, set())
 
 
@@ -154,17 +156,6 @@ class _ExactQuery(GetQuery[Any]):
     @property
     def _int_properties(self) -> dict[str, dict[str, JsonObject]]:
         return self._ints
-
-
-def selection_of(definition: JsonObject) -> str:
-    """Return the GraphQL that selects the whole value of a property."""
-    if is_reference(definition):
-        fields = [f"... on {target} {{{ABOUT} {{id}}}}" for target in definition["dataType"]]
-    else:
-        nested = map(selection_of, properties_by_name(definition).values())
-        fields = [*SUBFIELDS.get(data_type_of(definition), ()), *nested]
-    name: str = definition["name"]
-    return f"{name} {{{' '.join(fields)}}}" if fields else name
 
 
 def read_whole_objects(job: JobContext, uuids: Collection[str], doubtful: Collection[str]) -> Flow[Found]:
