@@ -78,7 +78,7 @@ def test_a_warning_without_any_line_outside_is_given_all_the_same():
 
 
 def test_python_remembers_only_the_latest_texts_that_name_a_value():
-    program = {"warn": _Warnings.origin_ignored, "warnings": warnings}
+    program = {"warn": _Warnings.date_out_of_range, "warnings": warnings}
     code = "for value in [*range(500), 499, 400]: warnings.warn('its own'); warn('origin', value)"
 
     with warnings.catch_warnings(record=True) as caught:
@@ -90,8 +90,8 @@ def test_python_remembers_only_the_latest_texts_that_name_a_value():
 
 
 def test_a_warning_shows_only_the_start_of_a_long_value():
-    with pytest.warns(WeaviateWarning, match="origin is 'xxx") as caught:
-        _Warnings.origin_ignored("origin", "x" * 100_000)
+    with pytest.warns(DeprecationWarning, match="The beacon 'xxx") as caught:
+        _Warnings.beacon_without_class("x" * 100_000)
 
     assert len(str(caught[0].message)) < 300
 
