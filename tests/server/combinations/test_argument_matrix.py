@@ -98,7 +98,7 @@ def test_an_old_vector_column_stays_a_property_unless_the_class_lacks_it(client,
 
     [chunk] = client.data_object.iterate("Chunk", include=["vector"])
     assert chunk["vector"] == [3.0, 4.0]
-    assert str(chunk["properties"]["vector"]) == "[1.5, 2.5]"  # a new column of a CSV file is a text
+    assert chunk["properties"].get("vector") == (None if is_new else [1.5, 2.5])
     assert any("vector" in text for text in said.warned + said.logged) == is_new
 
 

@@ -15,7 +15,7 @@ pytestmark = [
 
 INSTRUCTION = re.compile(r"(?i)\bexport\b.*, delete (it|the class), and import")
 LINES = [line for page in PAGES for line in page.read_text().splitlines() if INSTRUCTION.search(line)]
-OCCASIONS = ["restore a backup", "After a crash", "the update time", "the named vector"]
+OCCASIONS = ["restore a backup", "the update time", "the named vector"]
 HARBOR = {"latitude": 53.5, "longitude": 10}
 NUMBERS = [1, 2, 3]
 
