@@ -7,6 +7,7 @@ orjson's output, because that output can occupy up to eight times its length in 
 from __future__ import annotations
 
 import re
+import struct
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from functools import lru_cache
@@ -42,6 +43,7 @@ _BEACON = re.compile(rb"weaviate://localhost/(?:[\w:]+/)?([0-9a-fA-F-]{36})")
 _FLOAT_BYTES = 4
 _ANY_UUID = "00000000-0000-0000-0000-000000000000"
 _BRACE, _QUOTE, _E, _U = b'{"eu'  # bytes are searched and compared faster as numbers
+_SCALARS = frozenset({str, int, float, bool, type(None)})
 _UNNAMED = frozenset({list, tuple, ColumnVector})  # a lookup by type is faster than `isinstance`
 
 
@@ -94,7 +96,7 @@ def encode_object(
         form = _json_form(vector)
     vectors = _message_vectors(vector) if as_message and not form.has_single_row else None
     if vectors is not None:
-        payload = _object_message(values, class_name, uuid, vectors, tenant)
+        payload = _object_message(_struct_of(properties, values), class_name, uuid, vectors, tenant)
         form = AS_MESSAGE
     elif vector is None and tenant is None:  # a shortcut for speed
         payload = b"".join((_class_part(class_name), values, b',"id":"', uuid.encode(), b'"}'))
@@ -127,16 +129,31 @@ def _class_part(class_name: str) -> bytes:
     return b'{"class":' + encode_json(class_name, "class_name") + b',"properties":'
 
 
-def _object_message(values: bytes, class_name: str, uuid: str, vectors: list[bytes], tenant: str | None) -> bytes:
-    start, before_properties, before_values = _object_frame(class_name, tenant)
-    content = encode_struct(orjson.loads(values))
-    head = before_values + varint(len(content))
-    size = varint(len(head) + len(content))
-    return b"".join([start, uuid.encode(), before_properties, size, head, content, *vectors])
+def _struct_of(properties: Mapping[str, Any], values: bytes) -> bytes:
+    """Encode properties as a `Struct`. `values` is their JSON, which has the plain form of dates, tuples and such."""
+    if _SCALARS.issuperset(map(type, properties.values())):
+        try:
+            return encode_struct(properties)
+        except struct.error:  # an integer beyond all floats, which the parser reports
+            pass
+    return encode_struct(orjson.loads(values))
+
+
+def _object_message(content: bytes, class_name: str, uuid: str, vectors: list[bytes], tenant: str | None) -> bytes:
+    start, middle = _object_frame(class_name, tenant, len(content))
+    return b"".join([start, uuid.encode(), middle, content, *vectors])
+
+
+@lru_cache(4096)
+def _object_frame(class_name: str, tenant: str | None, size: int) -> tuple[bytes, bytes]:
+    """Return the bytes of a `BatchObject` message before its uuid, and before its `size` bytes of property values."""
+    start, before_properties, before_values = _class_frame(class_name, tenant)
+    head = before_values + varint(size)
+    return start, before_properties + varint(len(head) + size) + head
 
 
 @lru_cache(256)
-def _object_frame(class_name: str, tenant: str | None) -> tuple[bytes, bytes, bytes]:
+def _class_frame(class_name: str, tenant: str | None) -> tuple[bytes, bytes, bytes]:
     """Return the constant bytes of a `BatchObject` message for a class and tenant.
 
     The three parts come before the uuid, before the properties, and before the property values.

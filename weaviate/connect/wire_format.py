@@ -25,6 +25,8 @@ VARINT, FIXED_64, SIZED, FIXED_32 = 0, 1, 2, 5
 @lru_cache(8192, typed=True)  # most numbers are sizes, which come again
 def varint(number: int) -> bytes:
     """Encode an integer as a protobuf varint, which has 7 bits in each byte."""
+    if 0 <= number < 128:
+        return number.to_bytes()
     if 128 <= number < 16384:
         return (number >> 7 << 8 | number & 127 | 128).to_bytes(2, "little")
     if number < 0:
@@ -131,6 +133,8 @@ def encode_struct(value: Mapping[str, Any]) -> bytes:
             parts += (_text_entry(key, len(content)), content)
         elif kind is float or kind is int:
             parts += (_number_entry(key), DOUBLE.pack(item))
+        elif kind is bool:
+            parts.append(_boolean_entry(key, item))
         else:
             content = _JSON_WRITERS[kind](item)
             parts += (_struct_entry(key, len(content)), content)
@@ -154,6 +158,12 @@ def _text_entry(key: str, size: int) -> bytes:
 @lru_cache(4096)
 def _number_entry(key: str) -> bytes:
     return _struct_entry(key, 1 + DOUBLE.size) + b"\x11"
+
+
+@lru_cache(4096)
+def _boolean_entry(key: str, value: object) -> bytes:
+    content = _JSON_WRITERS[bool](value)
+    return _struct_entry(key, len(content)) + content
 
 
 def _encode_text(value: str) -> bytes:

@@ -70,6 +70,19 @@ def test_a_message(capsys):
     assert (request.target, batch.snapshot().stored) == (MESSAGES, 2)
 
 
+@pytest.mark.parametrize("length", [0, 50, 200, 20_000])
+def test_plain_values_arrive_alike_with_and_without_a_list_beside_them(length):
+    batch, server = batch_and_server(STORED)
+    plain = {"text": "é" * length, "int": -3, "number": 0.5, "yes": True, "no": False, "none": None}
+
+    batch.add_data_object(plain, "Article", IDS[0])
+    batch.add_data_object(plain | {"pair": (1, 2)}, "Article", IDS[1])
+    batch.flush()
+
+    objects = decode("BatchObjectsRequest", server.requests[-1].content)["objects"]
+    assert [each["properties"]["nonRefProperties"] for each in objects] == [plain, plain | {"pair": [1, 2]}]
+
+
 def test_references_are_messages_too(capsys):
     errors = [{"index": 1, "error": "no object with id"}]
     batch, server = batch_and_server(reply_with("BatchObjectsReply", {"errors": errors}))
