@@ -86,6 +86,17 @@ def test_a_batch_in_local_mode_does_not_load_graphql():
     assert "graphql" not in loaded("import weaviate; weaviate.Client(':memory:').batch.import_objects([{'n': 1}], 'A')")
 
 
+def test_an_import_does_not_load_the_code_of_updates():
+    program = (
+        "import sys, weaviate; weaviate.Client(':memory:').batch.import_objects([{'n': 1}], 'A'); print(*sys.modules)"
+    )
+
+    modules = run_python("-c", program, check=True).stdout.split()
+
+    assert "weaviate.files.jobs.bulk_import" in modules
+    assert "weaviate.files.jobs.bulk_update" not in modules
+
+
 @pytest.mark.tools
 def test_a_client_that_is_left_open_after_an_upload_is_silent_while_python_shuts_down():
     from tests.support.loopback import Loopback, respond

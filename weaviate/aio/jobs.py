@@ -13,10 +13,8 @@ from typing import TYPE_CHECKING
 from weaviate._server.patience import Patience
 from weaviate.connect.flow import BackgroundTasks, Flow
 from weaviate.data.index_gaps import checking_connection
-from weaviate.files.jobs.bulk_update import BulkUpdate, rows_of_update
 from weaviate.files.jobs.job_runs import _LOG, T, _is_input_error
 from weaviate.files.jobs.waiting import TaskWaiting, cleaning_up, reads_files
-from weaviate.files.sinks.lanes import Lane
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Callable
@@ -26,8 +24,10 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import AsyncConnection
     from weaviate.data.object_reader import WriteTargets
     from weaviate.files.jobs.bulk_import import BulkImport
+    from weaviate.files.jobs.bulk_update import BulkUpdate
     from weaviate.files.jobs.row_import import RowImport
     from weaviate.files.options.import_request import UpdateArguments
+    from weaviate.files.sinks.lanes import Lane
     from weaviate.files.steps.destination import ReadPart
 
 
@@ -205,14 +205,16 @@ class AsyncUpdateRun(AsyncJobRun):
     _patience: Patience
 
     def __init__(self, connection: AsyncConnection, arguments: UpdateArguments) -> None:
+        from weaviate.files.jobs.bulk_update import BulkUpdate, rows_of_update
+
         super().__init__(connection, rows_of_update(connection, arguments), Patience(connection, "the update"))
-        self._arguments = arguments
-        self._background = BackgroundTasks[Lane](connection.drive)
+        self._background: BackgroundTasks[Lane] = BackgroundTasks(connection.drive)
+        self._begin = partial(BulkUpdate, arguments, self._rows, self._background.start)
 
     async def run(self) -> UpdateResult:
         """Send all changes, and return the result."""
         await self.start()
-        update = BulkUpdate(self._arguments, self._rows, self._background.start, self._patience)
+        update = self._begin(self._patience)
         lanes = update.lanes
         await self._connection.run(update.prepare())
         try:

@@ -96,7 +96,8 @@ def encode_object(
         form = _json_form(vector)
     vectors = _message_vectors(vector) if as_message and not form.has_single_row else None
     if vectors is not None:
-        payload = _object_message(_struct_of(properties, values), class_name, uuid, vectors, tenant)
+        content = _struct_of(cast("Mapping[str, Any]", properties), values)
+        payload = _object_message(content, class_name, uuid, vectors, tenant)
         form = AS_MESSAGE
     elif vector is None and tenant is None:  # a shortcut for speed
         payload = b"".join((_class_part(class_name), values, b',"id":"', uuid.encode(), b'"}'))

@@ -12,9 +12,7 @@ from weaviate._server.patience import Patience
 from weaviate.connect.flow import BackgroundThreads, Flow
 from weaviate.data.index_gaps import checking_connection
 from weaviate.exceptions import WeaviateBaseError
-from weaviate.files.jobs.bulk_update import BulkUpdate, rows_of_update
 from weaviate.files.jobs.waiting import ThreadWaiting, cleaning_up, reads_files
-from weaviate.files.sinks.lanes import Lane
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -24,8 +22,10 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import Connection
     from weaviate.data.object_reader import WriteTargets
     from weaviate.files.jobs.bulk_import import BulkImport
+    from weaviate.files.jobs.bulk_update import BulkUpdate
     from weaviate.files.jobs.row_import import RowImport
     from weaviate.files.options.import_request import UpdateArguments
+    from weaviate.files.sinks.lanes import Lane
     from weaviate.files.steps.destination import ReadPart
 
 T = TypeVar("T")
@@ -201,14 +201,16 @@ class UpdateRun(JobRun):
     _patience: Patience
 
     def __init__(self, connection: Connection, arguments: UpdateArguments) -> None:
+        from weaviate.files.jobs.bulk_update import BulkUpdate, rows_of_update  # an import needs none of its modules
+
         super().__init__(connection, rows_of_update(connection, arguments), Patience(connection, "the update"))
-        self._arguments = arguments
-        self._background = BackgroundThreads[Lane](connection.drive)
+        self._background: BackgroundThreads[Lane] = BackgroundThreads(connection.drive)
+        self._begin = partial(BulkUpdate, arguments, self._rows, self._background.start)
 
     def run(self) -> UpdateResult:
         """Send all changes, and return the result."""
         self.start()
-        update = BulkUpdate(self._arguments, self._rows, self._background.start, self._patience)
+        update = self._begin(self._patience)
         lanes = update.lanes
         self._connection.run(update.prepare())
         try:
