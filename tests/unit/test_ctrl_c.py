@@ -10,7 +10,7 @@ from types import SimpleNamespace
 import pytest
 
 import weaviate
-from tests.support.stand_ins import serving
+from tests.support.stand_ins import answer, serving
 from weaviate.cli.command_line import main
 from weaviate.local.server import Server
 
@@ -54,10 +54,6 @@ class StallingServer:
         return self._server.respond(request)
 
 
-def export(client, _server):
-    return client.data_object.export("Article").to_dicts
-
-
 def update(client, _server):
     return lambda: client.batch.update_objects("Article", [{"id": UUID, "title": "Moon"}], progress=False)
 
@@ -75,7 +71,7 @@ def free_connection(client, server):
     return client.get_meta
 
 
-@pytest.mark.parametrize("prepare", [export, update, shutdown, free_connection])
+@pytest.mark.parametrize("prepare", [update, shutdown, free_connection])
 def test_a_wait_for_other_threads(prepare):
     server = StallingServer()
     config = weaviate.Config(connection_config=weaviate.ConnectionConfig(session_pool_maxsize=1))
@@ -86,6 +82,39 @@ def test_a_wait_for_other_threads(prepare):
 
         with pytest.raises(KeyboardInterrupt), ctrl_c_after(server.has_stalled, server.may_answer.set):
             call()
+
+
+def test_an_interrupted_export_waits_for_no_restart_and_can_go_on():
+    server, earlier = StallingServer(), set(threading.enumerate())
+    is_down, refused = threading.Event(), []
+
+    def respond(request):
+        response = server.respond(request)
+        if is_down.is_set():
+            refused.append(request.target)
+            return answer(503, retry_after="0")
+        return response
+
+    def go_down():
+        is_down.set()
+        server.may_answer.set()
+
+    with serving(respond) as url, weaviate.Client(url) as client:
+        client.data_object.create({"title": "Tides"}, "Article", UUID)
+        server.may_answer.clear()
+        export = client.data_object.export("Article", parallel=1)
+
+        with pytest.raises(KeyboardInterrupt), ctrl_c_after(server.has_stalled, go_down):
+            export.to_dicts()
+        for thread in set(threading.enumerate()) - earlier:
+            if thread.name == "weaviate-read":
+                thread.join()
+        is_down.clear()
+
+        assert not any("/ready" in target for target in refused)
+        with pytest.raises(weaviate.UnexpectedStatusCodeException, match="503"):
+            export.to_dicts()
+        assert len(export.to_dicts()) == 1
 
 
 def test_a_wait_for_standard_input(monkeypatch, tmp_path):

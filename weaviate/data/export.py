@@ -210,10 +210,14 @@ class Export(BaseExport[T, "BackgroundThreads[UuidRange | None]"]):
         return self
 
     def __next__(self) -> ObjectBatch[T]:
-        while self._read_ahead():
-            batch = self._accept(*self._background.wait())
-            if batch is not None:
-                return batch
+        try:
+            while self._read_ahead():
+                batch = self._accept(*self._background.wait())
+                if batch is not None:
+                    return batch
+        except KeyboardInterrupt:
+            self._reader.patience.give_up()  # or its threads would wait minutes for a restart, for nobody
+            raise
         raise StopIteration
 
     def to_dicts(self) -> list[JsonObject]:
