@@ -144,6 +144,7 @@ def test_a_property_a_key_or_an_option_confirms_a_header(stock, content, options
     [
         ("Total,5,4.0\n", 4, 1),
         ("Total sales,5,4.0\n", 4, 1),
+        ("Transactions Total,5,4.0\n", 4, 1),
         ("Total (2 items),5,\n", 4, 1),
         (",5,4.0\n", 4, 1),
         (",,\n,5,\n", 5, 1),

@@ -39,7 +39,7 @@ _FIGURE = re.compile(r"\W{0,3}\d")
 """Matches the start of a number, an amount, a limit such as <1, or a date."""
 
 _TOTAL = re.compile(
-    r"(grand |sub)?(totals?|totale|totaal|sum|summe|gesamt(summe|ergebnis)?|итого|合计|合計)\b:?", re.IGNORECASE
+    r"\b(grand |sub)?(totals?|totale|totaal|sum|summe|gesamt(summe|ergebnis)?|итого|合计|合計)\b:?", re.IGNORECASE
 )
 _NOTE = re.compile(r"(notes?|sources?|quelle|(generated|exported)( on| at| by)?):|©", re.IGNORECASE)
 
@@ -354,7 +354,7 @@ def _has_gap(above: Line, below: Line) -> bool:
 def _is_total(row: Line, above: Line, read_rows: Callable[[], Iterable[Line]]) -> bool:
     """Return True for a row that is called a total and has a column's sum, or that has no label and only sums."""
     _, cells = row
-    if any(_TOTAL.match(cell.strip()) for cell in cells):  # also "Total sales"
+    if any(_TOTAL.search(cell) for cell in cells):  # also "Total sales" and "Account Total"
         return bool(_columns_with_sums(row, read_rows))
     lacks_label = not cells[0].strip() and bool(above[1][0].strip())
     stands_out = _count_filled(cells) > 1 or _has_gap(above, row)  # one number may be a sum by chance
