@@ -268,6 +268,13 @@ def test_a_note_names_the_cell_that_keeps_a_new_column_a_text(books, caplog, cel
     assert note in caplog.text
 
 
+@pytest.mark.parametrize(("other", "helps"), [("05/04/2023", True), ("next week", False)])
+def test_a_note_asks_for_the_order_of_dates_only_if_that_helps(books, caplog, other, helps):
+    books.load(column(books, "04/05/2023", other))
+
+    assert ("date_order=" in caplog.text) == helps
+
+
 @pytest.mark.parametrize(("first", "later", "lost"), [("80202", "02134", "zero of 02134"), ("$3", "£2", "the sign £")])
 def test_a_later_file_loses_nothing_to_a_detected_number_unless_asked(books, first, later, lost):
     books.load(column(books, first))

@@ -99,6 +99,7 @@ class CellSurvey:
         self.marks: dict[str, Example] = {}
         """The first number with each decimal mark: ".", ",", or "?" for ambiguous."""
         self.date_shapes: dict[DateShape, Example] = {}
+        self._lacks_order = False
         """The first date of each shape."""
         self.list_marks: dict[str, Example] = {}
         """The first list with each separator. "" is for any cell that is not JSON."""
@@ -200,7 +201,7 @@ class CellSurvey:
 
     def rule_out_dates(self) -> None:
         """Rule out dates as the type of a new column. `advice` then suggests the option `date_order`."""
-        self._tests.pop("date", None)
+        self._lacks_order = self._tests.pop("date", None) is not None
 
     def _without_currencies(self, cells: Sequence[str], text: str) -> Sequence[str]:
         """Return the cells without their currency signs, and record those. A new column with two signs is no number."""
@@ -394,7 +395,7 @@ class CellSurvey:
         if self._stray:
             return self._advice_on_stray(*self._stray)
         text = (first or "").strip()
-        if needs_order(text):
+        if self._lacks_order and needs_order(text):
             return Note(f"{self.name} is a text. If {first} is a date, give its order, dmy or", "date_order", "mdy")
         if shape_of(text) == DateShape.SHORT_YEAR and not self._date_format:
             return Note(f"{self.name} is a text. If {first} is a date, give {short_year_advice(text)}")
