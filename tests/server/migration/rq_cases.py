@@ -209,6 +209,7 @@ def go_back_to_the_kept_class(case):
         case.wanted | {"invertedIndexConfig": {"indexTimestamps": True}}, keep_old=True, accept="times"
     )
     case.name += "_v2"
+    assert not case.client.schema.get(case.name)["invertedIndexConfig"]["stopwords"]["removals"]
 
 
 def update_config(case):
@@ -243,14 +244,13 @@ HARMLESS = {
     add_property: ["empty"],
     migrate_by_alias: list(SHAPES),
     refill: list(SHAPES),
-    go_back_to_the_kept_class: ["filled"],
+    go_back_to_the_kept_class: ["filled", "empty tenant", "empty named"],
     update_config: ["filled"],
     change_in_place: ["filled"],
     turn_rq_on: ["filled"],
     add_named_vector: ["filled", "empty"],
 }
 WARNED = {
-    go_back_to_the_kept_class: ["empty tenant"],
     update_config: ["empty", "empty tenant", "empty named"],
     change_in_place: ["empty", "empty tenant", "empty named"],
     turn_rq_on: ["empty tenant"],
