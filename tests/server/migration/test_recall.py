@@ -74,14 +74,13 @@ def test_an_index_that_stays_empty_is_updated_on_request(url):
         assert case.client.schema.get(case.name)["description"] == "newer"
 
 
-def test_an_empty_index_is_updated_on_a_server_with_async_indexing(server, version):
-    with Case(server(version, env={"ASYNC_INDEXING": "true"}).url, "empty", SEED) as case:
-        case.create()
-
-        with pytest.warns(WeaviateWarning, match="unless it runs with ASYNC_INDEXING"):
-            case.client.schema.update_config(case.name, {"description": "new"})
+@pytest.mark.parametrize("shape", ["empty", "empty named"])
+def test_an_empty_index_is_updated_on_a_server_with_async_indexing(server, version, shape):
+    with Case(server(version, env={"ASYNC_INDEXING": "true"}).url, shape, SEED) as case:
+        assert not warns(rq_cases.update_config, case)
 
         assert case.client.schema.get(case.name)["description"] == "new"
+        assert case.lasting_recall(1) >= 1 - TOLERANCE
 
 
 def test_deactivating_an_empty_tenant_protects_it(url):
@@ -138,6 +137,15 @@ def test_update_config_needs_no_permission_to_read_data(schema_client, has_tenan
     schema_client.schema.update_config("Note", {"description": "new"})
 
     assert schema_client.schema.get("Note")["description"] == "new"
+
+
+def test_the_refusal_needs_no_permission_to_write_data(server, version, schema_client):
+    with weaviate.Client(server(version, WITH_USERS).url, weaviate.AuthApiKey("root-key")) as root:
+        root.roles.add_permissions("deploy", Permissions.data("*", read=True))
+    schema_client.schema.create_class({"class": "Note", "vectorConfig": {"first": rq_cases.named(rq=rq_cases.ON)}})
+
+    with pytest.raises(ValueError, match=WARNING):
+        schema_client.schema.update_config("Note", {"description": "new"})
 
 
 def test_without_that_permission_a_new_class_has_rq_off_and_turning_it_on_warns(schema_client):
