@@ -203,6 +203,14 @@ def refill(case):
     case.client.schema.apply(case.wanted | NEEDS_COPY, **REFILL)
 
 
+def resume_with_a_new_setting(case):
+    case.create()
+    case.client.schema.apply(case.wanted | NEEDS_COPY, switch=False)
+    case.client.with_options(accept=["empty-rq"]).schema.update_config(case.name, {"description": "new"})
+    case.client.schema.apply(case.wanted | NEEDS_COPY)
+    assert case.client.schema.get(case.name)["description"] == "new"
+
+
 def go_back_to_the_kept_class(case):
     migrate_by_alias(case)
     case.client.schema.apply(
@@ -244,6 +252,7 @@ HARMLESS = {
     add_property: ["empty"],
     migrate_by_alias: list(SHAPES),
     refill: list(SHAPES),
+    resume_with_a_new_setting: ["empty", "filled", "empty tenant"],
     go_back_to_the_kept_class: ["filled", "empty tenant", "empty named"],
     update_config: ["filled"],
     change_in_place: ["filled"],
