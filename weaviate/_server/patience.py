@@ -21,6 +21,7 @@ from weaviate._server.error_texts import (
     LONG_WAITS,
     is_class_missing,
     is_half_stored,
+    is_tenant_busy,
     is_upload_cut,
     lacks_leader,
     waits_for,
@@ -354,7 +355,7 @@ def _retry_limit(error: BaseException) -> int:
     response = getattr(error, "response", None)
     if not isinstance(response, Response):
         return 0
-    if response.status_code == 429 and is_overload(response):
+    if (response.status_code == 429 and is_overload(response)) or is_tenant_busy(response.text):
         return LONG_WAITS
     # Below status 500, the text may quote a user's value that looks like a provider's error.
     return waits_for(response.text) if response.status_code >= 500 or lacks_leader(response.text) else 0
