@@ -287,12 +287,11 @@ def _trusting(paths: Mapping[str, str]) -> ssl.SSLContext:
 
 
 def _add_certificate(context: ssl.SSLContext, cert: tuple[str, ...]) -> None:
-    """Load a client certificate into the user's context, or warn: the context may have a certificate already."""
+    """Load a client certificate into the user's context. Raise `ValueError` if it would have no effect."""
     try:
         _load_certificate(ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT), *cert)  # a failure would damage the user's context
     except ValueError as error:
-        Warnings.certificate_unused(error)
-        return
+        raise ValueError(f"{error}. If the SSLContext of verify has the certificate already, omit cert") from error
     # A context can't be copied. With a second certificate in it, one client would log in as the other.
     path = os.path.abspath(cert[0])  # noqa: PTH100 - no pathlib for this
     first = vars(context).setdefault("_weaviate_certificate", path)

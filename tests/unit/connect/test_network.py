@@ -544,9 +544,12 @@ def test_clients_share_a_context_only_if_they_have_the_same_certificate(serve, g
 def test_a_context_keeps_its_certificate_if_cert_can_t_be_loaded(serve, get):
     context = ssl.create_default_context(cafile=AUTHORITY)
     context.load_cert_chain(CLIENT)
+    server = serve(ask_client=True)
 
-    with pytest.warns(UserWarning, match="cert has no effect: can't load"):
-        assert get(serve(ask_client=True), context, (CLIENT_CERTIFICATE, ENCRYPTED_KEY)) == [1]
+    with pytest.raises(ValueError, match=r"can't load the client certificate.*omit cert"):
+        get(server, context, (CLIENT_CERTIFICATE, ENCRYPTED_KEY))
+
+    assert get(server, context) == [1]
 
 
 def test_a_certificate_without_effect_gets_a_warning():
