@@ -203,12 +203,21 @@ def refill(case):
     case.client.schema.apply(case.wanted | NEEDS_COPY, **REFILL)
 
 
+def resume_with_a_new_setting(case):
+    case.create()
+    case.client.schema.apply(case.wanted | NEEDS_COPY, switch=False)
+    case.client.with_options(accept=["empty-rq"]).schema.update_config(case.name, {"description": "new"})
+    case.client.schema.apply(case.wanted | NEEDS_COPY)
+    assert case.client.schema.get(case.name)["description"] == "new"
+
+
 def go_back_to_the_kept_class(case):
     migrate_by_alias(case)
     case.client.schema.apply(
         case.wanted | {"invertedIndexConfig": {"indexTimestamps": True}}, keep_old=True, accept="times"
     )
     case.name += "_v2"
+    assert not case.client.schema.get(case.name)["invertedIndexConfig"]["stopwords"]["removals"]
 
 
 def update_config(case):
@@ -243,14 +252,14 @@ HARMLESS = {
     add_property: ["empty"],
     migrate_by_alias: list(SHAPES),
     refill: list(SHAPES),
-    go_back_to_the_kept_class: ["filled"],
+    resume_with_a_new_setting: ["empty", "filled", "empty tenant"],
+    go_back_to_the_kept_class: ["filled", "empty tenant", "empty named"],
     update_config: ["filled"],
     change_in_place: ["filled"],
     turn_rq_on: ["filled"],
     add_named_vector: ["filled", "empty"],
 }
 WARNED = {
-    go_back_to_the_kept_class: ["empty tenant"],
     update_config: ["empty", "empty tenant", "empty named"],
     change_in_place: ["empty", "empty tenant", "empty named"],
     turn_rq_on: ["empty tenant"],
