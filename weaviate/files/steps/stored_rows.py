@@ -306,7 +306,8 @@ class DoubtfulRows:
         self._properties = {name for name in properties_by_name(definition) if name not in dropped}
         # The reader leaves out the hashes of an export, because the server would hash them again.
         self._hashes = set(names_of_hashes(definition) if plan.layout.classes else ())
-        self._own_vectors = own_vector_names(definition) if definition else []
+        own = own_vector_names(definition) if definition else []
+        self._own_vectors = [name for name in own if name not in plan.request.given_vectors.embeds]
         self._lacking: dict[tuple[str, ...], set[str]] = {}
 
     def copies(self, read: ReadPart) -> Iterator[ImportedRow]:
