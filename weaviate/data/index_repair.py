@@ -11,7 +11,7 @@ from functools import partial
 from itertools import islice
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from weaviate._core.arguments import count_text
+from weaviate._core.arguments import batched, count_text
 from weaviate._core.definitions import module_of, section, vectors_by_name, without_dropped_vectors
 from weaviate._core.objects import ObjectContent, vector_fields, writable_vectors
 from weaviate._core.terminal import progress_bar
@@ -22,7 +22,7 @@ from weaviate.connect import operations
 from weaviate.connect.flow import concurrently
 from weaviate.connect.operations import expect
 from weaviate.data.index_flush import try_to_flush
-from weaviate.data.index_gaps import ON_ISLAND, IndexGaps, in_parts, missing_from_any
+from weaviate.data.index_gaps import ON_ISLAND, IndexGaps, missing_from_any
 from weaviate.data.index_nudges import harm_of_nudge, nudged
 from weaviate.data.object_reader import ObjectReader
 from weaviate.exceptions import WeaviateBaseError
@@ -139,7 +139,7 @@ class IndexRepair(IndexGaps):
         """
         failed: dict[str, str] = {}
         with self._bar("Repairing", len(uuids)) as advance:
-            for number, some in enumerate(in_parts(uuids, _REPAIRS_PER_ROUND), 1):
+            for number, some in enumerate(batched(uuids, _REPAIRS_PER_ROUND), 1):
                 reasons = yield from concurrently([self._rewrite(uuid) for uuid in some], _REPAIRS_AT_ONCE)
                 failures = {uuid: reason for uuid, reason in zip(some, reasons, strict=True) if reason}
                 failed |= failures

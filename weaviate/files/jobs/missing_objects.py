@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.arguments import count_text
+from weaviate._core.arguments import batched, count_text
 from weaviate._core.uuids import CONTENT, PackedUuids
 from weaviate._query.conditions import by_uuids
 from weaviate._query.exact_texts import compared_clauses, owner_of, text_conditions
@@ -114,8 +114,7 @@ class MissingObjects:
             )
 
     def _delete(self, uuids: list[str]) -> Flow[None]:
-        for start in range(0, len(uuids), _UUIDS_PER_REQUEST):
-            where = by_uuids(uuids[start : start + _UUIDS_PER_REQUEST])
+        for where in map(by_uuids, batched(uuids, _UUIDS_PER_REQUEST)):
             deletion = Deletion(self._job.connection, self._name, where, "minimal", self._tenant, self._job.level)
             answer = yield from deletion.run(dry_run=False, repeat=True, exact=False)
             self.deleted += count_of(answer, "successful")

@@ -23,7 +23,7 @@ from weaviate.data.objects import typed_object
 from weaviate.files.import_report import ROW_ERRORS, FileError, Note
 from weaviate.files.options import FileOptions
 from weaviate.files.options.given_vectors import GivenVectors
-from weaviate.files.options.unknown_keywords import check_import_keywords, check_update_keywords
+from weaviate.files.options.unknown_keywords import check_keywords
 from weaviate.files.values.column_names import KEPT_ID, UUID_COLUMN, ColumnRoles, CompoundKey, PropertyKey, typed_column
 from weaviate.files.values.date_formats import is_date_format
 from weaviate.types import TypedClass, is_list_or_tuple, is_mapping
@@ -42,7 +42,7 @@ if TYPE_CHECKING:
 
 
 class RowPolicy(NamedTuple):
-    """How a job reads its rows. The defaults are those of an import, and `UPDATE_POLICY` has those of an update."""
+    """The rules by which a job reads its rows. The defaults are an import's, and `UPDATE_POLICY` has an update's."""
 
     kind: Kind = "import"
     has_whole_rows: bool = True
@@ -312,7 +312,7 @@ def _key_of_parts(parts: list[object]) -> str | PropertyKey | CompoundKey:
 
 def check_options(options: FileOptions) -> None:
     """Raise `FileError` or `TypeError` if an option is unknown, or has an invalid value."""
-    check_import_keywords(options)
+    check_keywords(options)
     if (decimal := options.get("decimal")) not in {None, ".", ","}:
         raise FileError(f"the decimal mark must be . or , and not {decimal!r}", "decimal", ",")
     if (order := options.get("date_order")) not in {None, "dmy", "mdy"}:
@@ -382,7 +382,7 @@ class UpdateArguments:
         check_minimum(self.parallel, "parallel", 1)
         check_type(tenant_name_of(self.tenant), str | None, "tenant")
         internal = {"consistency_level", "settings", "options", "block", "say", "declared"}  # no keywords
-        check_update_keywords(self.options, [each.name for each in fields(self) if each.name not in internal])
+        check_keywords(self.options, [each.name for each in fields(self) if each.name not in internal])
         if self.where is not None:  # if a misspelled key were ignored, the filter would match more objects
             from weaviate.gql.argument_checker import default_checker  # imports need no graphql-core
             from weaviate.gql.where import where_node

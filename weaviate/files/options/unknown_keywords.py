@@ -47,11 +47,11 @@ _OTHER_NAMES = {
 }
 """The names that other libraries have for each instruction. An import has no argument for the last six."""
 
-_ADVICE = {
+_COMMON_ADVICE = {"consistency_level": ": set it with client.batch.configure(consistency_level=...)"}
+_IMPORT_ADVICE = _COMMON_ADVICE | {
     "if_exists": ', did you mean \'if_exists\'? It takes "replace" or "skip"',
     "vector": ': pass the vectors as vector=embeddings, or named vectors as vector={"name": embeddings}',
     "drop": ': to leave out a column, pass rename={"name": None}',
-    "consistency_level": ": set it with client.batch.configure(consistency_level=...)",
     "dry_run": ": to check a file without writing, run `weaviate-typed import --dry-run`",
     "where": ": pass only the rows that you want to store",
     "limit": ": pass only the rows that you want to store",
@@ -64,26 +64,15 @@ _QUALIFIERS = frozenset({"column", "columns", "col", "field", "key", "name", "na
 """Words that end a keyword without changing its subject, as in `id_column`."""
 
 
-def check_import_keywords(options: Mapping[str, object]) -> None:
-    """Raise `TypeError` for any unknown keyword."""
-    known = [*FileOptions.__annotations__, *_IMPORT_ARGUMENTS]
+def check_keywords(options: Mapping[str, object], update_arguments: Collection[str] = ()) -> None:
+    """Raise `TypeError` for any unknown keyword of an import, or of an update if its other arguments are given."""
+    call, advice = ("update_objects", _COMMON_ADVICE) if update_arguments else ("import_objects", _IMPORT_ADVICE)
+    known = [*FileOptions.__annotations__, *(update_arguments or _IMPORT_ARGUMENTS)]
     for keyword in options:
         if keyword not in known:
             meant = _meaning(keyword, known)
-            hint = f", did you mean {meant!r}?" if meant else ""
-            raise TypeError(f"import_objects has no argument {keyword!r}{_ADVICE.get(meant or keyword, hint)}")
-
-
-def check_update_keywords(options: Mapping[str, object], arguments: Collection[str]) -> None:
-    """Raise `TypeError` for any unknown keyword. `arguments` are those of an update, without its file options."""
-    known = [*FileOptions.__annotations__, *arguments]
-    for keyword in options:
-        if keyword not in FileOptions.__annotations__:
-            meant = _meaning(keyword, known)
-            advice = f", did you mean {meant!r}?" if meant in known else ""
-            if keyword == "consistency_level":
-                advice = _ADVICE[keyword]
-            raise TypeError(f"update_objects has no argument {keyword!r}{advice}")
+            hint = f", did you mean {meant!r}?" if meant in known else ""
+            raise TypeError(f"{call} has no argument {keyword!r}{advice.get(meant or keyword, hint)}")
 
 
 def _meaning(keyword: str, known: Collection[str]) -> str | None:

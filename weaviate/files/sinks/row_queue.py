@@ -5,11 +5,11 @@ from __future__ import annotations
 import pickle
 from array import array
 from dataclasses import replace
-from itertools import chain, islice
+from itertools import chain
 from tempfile import SpooledTemporaryFile
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from weaviate._core.arguments import beacon_of, target_of
+from weaviate._core.arguments import batched, beacon_of, target_of
 from weaviate._core.error_causes import Cause, cause_of
 from weaviate._core.hints import describe_vectors, is_about_vector_names, with_advice
 from weaviate._core.objects import links_of
@@ -241,8 +241,7 @@ class RowQueue:
         if spool is not None:
             spool.seek(0)
             rows = (pickle.load(spool) for _ in range(self.linked))  # noqa: S301 - written by `collect_unlinked`
-            while some := list(islice(rows, 100)):
-                yield some
+            yield from batched(rows, 100)
 
     def add_references(self, rows: list[LinkedRow]) -> Flow[None]:
         """Store those cross-references of the rows that need requests of their own, and queue the others."""

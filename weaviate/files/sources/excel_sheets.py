@@ -57,7 +57,7 @@ def escape_cell(text: str) -> str:
 
 
 class SheetScan(NamedTuple):
-    """What openpyxl doesn't tell about a sheet that it streams. Rows count from 1, and columns from 0."""
+    """The facts that openpyxl omits when it streams a sheet. Rows count from 1, and columns from 0."""
 
     merged: dict[tuple[int, int], int]
     """The last row of each range of merged rows, by the row and the column of its first cell."""

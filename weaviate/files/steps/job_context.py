@@ -1,4 +1,4 @@
-"""What the steps of an import or an update share: the arguments, the destinations, look-ups, and notes."""
+"""The shared state of the steps of an import or an update: the arguments, the destinations, look-ups, and notes."""
 
 from __future__ import annotations
 

@@ -19,6 +19,7 @@ from functools import cached_property, partial
 from itertools import compress
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from weaviate._core.arguments import batched
 from weaviate._core.definitions import ABOUT, replication_factor
 from weaviate._server.catalog import check_loaded, is_loading, when_loaded
 from weaviate._server.error_texts import EXISTS, has_no_replicas, is_tenant_missing
@@ -198,8 +199,7 @@ class UuidLookUp:
         selected = [selection_of(destination.plan.properties[name]) for name in names]
         rows: dict[str, JsonObject] = {}
         with suppress(ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateGraphQLError):
-            for start in range(0, len(uuids), _UUIDS_PER_QUERY):
-                some = uuids[start : start + _UUIDS_PER_QUERY]
+            for some in batched(uuids, _UUIDS_PER_QUERY):
                 rows |= yield from self._queries.find(
                     destination.class_name, destination.tenant, by_uuids(some), len(some), selected
                 )
@@ -265,8 +265,7 @@ class UuidLookUp:
     def _stored_on_replicas(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
         """Return the uuids that are stored at the consistency level, of those that a query has not found."""
         found = set[str]()
-        for start in range(0, len(uuids), _UUIDS_PER_QUERY):
-            some = uuids[start : start + _UUIDS_PER_QUERY]
+        for some in batched(uuids, _UUIDS_PER_QUERY):
             on_replicas = yield from self._on_replicas(name, tenant, some)
             if on_replicas is None:
                 found |= yield from self.retry(partial(self._by_heads, name, tenant, some), name)

@@ -38,7 +38,7 @@ _DAY_FORMATS = (
 
 
 class DateShape(Enum):
-    """What a cell shows about the format of the dates in its column."""
+    """The evidence that a cell gives for the format of the dates in its column."""
 
     DAY_FIRST = auto()  # 25/03/2024
     MONTH_FIRST = auto()  # 03/25/2024
