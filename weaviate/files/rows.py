@@ -201,13 +201,9 @@ class Part:
 def shard_of(row: Any) -> RowShard | None:
     """Return the class and the tenant that a row of a backup or of a file of failed objects names, or else None."""
     about = row.get(ABOUT) if is_object(row) else None
-    if not is_object(about):
+    if not (is_object(about) and isinstance(name := about.get("class"), str) and name):
         return None
-    name = about.get("class")
-    if not (name and isinstance(name, str)):
-        return None
-    tenant = about.get("tenant")
-    return name, str(tenant) if tenant else None
+    return name, str(about.get("tenant") or "") or None
 
 
 def size_of(value: Any) -> int:

@@ -1,13 +1,14 @@
 """A key finds its object however it is spelled, or the job stops. A blank key fails, or is reported."""
 
 import asyncio
+import re
 from datetime import UTC, date, datetime
 
 import pandas
 import pytest
 
 import weaviate
-from tests.support.definitions import uid
+from tests.support.definitions import prop, uid
 from tests.support.stand_ins import client_behind
 from tests.unit.files.inputs import FORMS, IDS, written
 from weaviate.connect.transport import Response
@@ -112,6 +113,86 @@ def test_a_key_is_refused_also_if_its_object_is_not_in_the_sample(books, write, 
         WRITES[write](books.client.batch, rows_of([key_of(29)]), "Book", "sku")
 
     assert len(books.objects()) == 30
+
+
+def fill_with_other_uuids(client, keys):
+    for number, key in enumerate(keys):
+        client.data_object.create({"sku": key, "title": "old"}, "Book", uid(number))
+
+
+@pytest.mark.parametrize("cause", ["no index", "a stopword", "no queries", "too many matches"])
+def test_the_class_is_listed_once_if_the_search_for_keys_is_no_answer(cause, monkeypatch):
+    lists = []
+
+    def respond(request, send):
+        lists.extend(re.findall(r"objects\?after=&class=Book&limit=100$", request.target))
+        is_query = request.target.endswith(("/graphql", "/Search"))
+        return Response(403, {}, b"") if is_query and cause == "no queries" else send(request)
+
+    if cause == "too many matches":
+        monkeypatch.setattr("weaviate.files.steps.uuid_look_up._UUIDS_PER_QUERY", 5)
+    indexes = dict.fromkeys(["indexFilterable", "indexSearchable"], cause != "no index")
+    new = "the" if cause == "a stopword" else "pen pen"
+    with client_behind(respond) as client:
+        client.schema.create_class({"class": "Book", "properties": [prop("sku", "text", **indexes)]})
+        fill_with_other_uuids(client, [f"pen {number}" for number in range(30)])
+
+        with pytest.raises(ValueError, match=f"such as {uid(29)}"):
+            WRITES["upsert"](client.batch, iter(rows_of([new, "pen 29"])), "Book", "sku")
+        assert len(lists) == 1
+        client.batch.import_objects(rows_of([new, "ink"]), "Book", uuid="sku")
+
+        assert len(list(client.data_object.iterate("Book"))) == 32
+
+
+@pytest.mark.parametrize(
+    ("kind", "stored", "given"),
+    [("date", "2024-03-{:02}T00:00:00Z".format, "2024-03-30"), ("int", int, "030")],
+    ids=["date", "zeros"],
+)
+def test_a_random_uuid_is_no_spelling_of_any_key(books, kind, stored, given):
+    books.create(sku=kind, title="text")
+    fill_with_other_uuids(books.client, map(stored, range(1, 31)))
+
+    with pytest.raises(ValueError, match=f"such as {uid(29)}"):
+        books.load(rows_of([given]), uuid="sku")
+
+    assert len(books.objects()) == 30
+
+
+@pytest.mark.parametrize("write", ["import", "replace", "skip", "upsert"])
+@pytest.mark.parametrize("form", ["dicts", "generator", "csv"])
+def test_a_compound_key_is_refused_if_an_object_has_it_under_another_uuid(books, form, write):
+    books.create(sku="date", title="text")
+    fill_with_other_uuids(books.client, [f"2024-03-{day:02}T00:00:00Z" for day in range(1, 31)])
+    advice = re.escape('key_uuid("FormerName", row["title"], row["sku"])')
+    known, new = (rows_of(["2024-03-30T01:00:00+01:00"], title) for title in ("old", "new"))
+
+    with pytest.raises(ValueError, match=f"derived from title and sku .*such as {uid(29)}.*{advice}"):
+        WRITES[write](books.client.batch, written(known, form, books.folder), "Book", ["title", "sku"])
+    for _ in range(2):
+        WRITES[write](books.client.batch, written(new, form, books.folder), "Book", ["title", "sku"])
+
+    assert len(books.objects()) == 31
+
+
+@pytest.mark.parametrize("form", [list, iter])
+def test_objects_with_the_uuids_of_their_compound_keys_cost_no_search(form, caplog):
+    targets = []
+
+    def respond(request, send):
+        targets.append(request.target.partition("?")[0].rpartition("/")[2])
+        return send(request)
+
+    rows = rows_of([datetime(2024, 3, day, tzinfo=UTC) for day in (1, 2, 3)])
+    with client_behind(respond) as client:
+        client.batch.import_objects(rows[:2], "Book", uuid=["title", "sku"])
+        targets.clear()
+
+        client.batch.import_objects(form(rows), "Book", uuid=["title", "sku"], if_exists="replace")
+
+    assert [each for each in targets if each != "nodes"] == ["Book", "objects", "aliases", "BatchObjects"]
+    assert OTHER_UUIDS not in caplog.text
 
 
 def test_a_rerun_beside_objects_with_other_uuids_is_not_refused_for_the_words_of_a_key(books):

@@ -9,13 +9,12 @@ from uuid import UUID
 
 from weaviate._core.arguments import get_valid_uuid
 from weaviate._core.definitions import data_type_of, omit
-from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
+from weaviate._core.uuids import CONTENT, compound_key, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
 from weaviate.files.import_report import FileError
 from weaviate.files.plan.content_uuids import ContentUuids, NumberSpellings
 from weaviate.files.plan.import_plan import ASSIGNED
 from weaviate.files.values.cell_formats import ShownCell, check_key_digits
 from weaviate.files.values.conversions import DATABASE_NULL, NULLS, TEXT_TYPES
-from weaviate.util import key_uuid
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
@@ -146,10 +145,9 @@ class RowUuids:
         return uuid
 
     def _compound_uuid(self, key: CompoundKeyReader, part: Part, position: int, values: JsonObject) -> str:
-        row = part.rows[position]
-        uuid = key.uuid(row, values, self._plan.request.class_name)
+        uuid = key.uuid(part.rows[position], values, self._plan.request.class_name)
         if self.spellings and self.spellings.other_names:
-            self._add_older(position, uuid, [key.uuid(row, values, name) for name in self.spellings.other_names])
+            self._add_older(position, uuid, self.spellings.uuids_of(key.text(values)))
         return uuid
 
     def _content_uuid(self, part: Part, position: int, values: JsonObject) -> str:
@@ -273,19 +271,23 @@ class CompoundKeyReader:
         self._has_cells = plan.layout.has_cells
         self._parts = [_find_part(plan, name) for name in names]
         self.columns = [part.column for part in self._parts if part.column]
-        """The columns of the key."""
+        self.names = [part.name for part in self._parts]
 
     def uuid(self, row: JsonObject, values: JsonObject, class_name: str) -> str:
         """Return the uuid of a row. Raises `ValueError` for a part of the key that identifies nothing."""
+        return derived_uuid(self.text(values, row if self._has_cells else None), class_name)
+
+    def text(self, values: JsonObject, cells: JsonObject | None = None) -> str:
+        """Return the key of a row or a stored object as the text that gives its uuid. Raises as `uuid`."""
         found: list[object] = []
         for name, column, parse in self._parts:
             value = values.get(name)
             if is_blank(value):
                 raise ValueError(f"{name} is a part of the key, but it is blank: give each row a value")
-            if self._has_cells and column:
-                _check_cell(column, row[column])
+            if cells and column:
+                _check_cell(column, cells[column])
             found.append(parse(value) if parse and isinstance(value, str) else value)
-        return key_uuid(class_name, *found)
+        return compound_key(found)
 
 
 def _check_cell(column: str, cell: str) -> None:
@@ -304,4 +306,5 @@ def _find_part(plan: ImportPlan, name: str) -> _KeyPart:
         return _KeyPart(targets[column].name or name, column, _PARSERS.get(targets[column].data_type))
     if plan.layout.names and plan.targets:
         raise FileError(f"uuid names {name!r}, but each part of a key must be a stored column: {', '.join(targets)}")
-    return _KeyPart(stored_name, None, None)
+    known = plan.properties.get(stored_name)
+    return _KeyPart(stored_name, None, _PARSERS.get(data_type_of(known) if known else None))

@@ -17,7 +17,7 @@ from __future__ import annotations
 import re
 from contextlib import suppress
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import data_type_of, section
 from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid
@@ -26,6 +26,7 @@ from weaviate._server.error_texts import is_tenant_missing
 from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateGraphQLError
 from weaviate.files.import_report import Note
+from weaviate.files.plan.row_uuids import CompoundKeyReader
 from weaviate.files.steps.job_context import Step
 from weaviate.files.steps.older_uuids import FormerRows, OlderUuids, may_have_former_rows, report_unread
 from weaviate.files.values.cell_formats import ShownCell
@@ -43,6 +44,15 @@ _SAMPLED_OBJECTS = 20
 _WHOLE_NUMBER = re.compile(r"(0|-?[1-9]\d{0,14})(?:\.0+)?", re.ASCII)
 
 
+class _Row(NamedTuple):
+    """A row's key as it was `given`, as it is stored, and among its `values`. Its object may have any of `uuids`."""
+
+    given: Any
+    key: Any
+    uuids: list[str]
+    values: JsonObject
+
+
 class KeySpellings:
     """Computes the uuids under which a class may have stored the object for a key. Call `learn` first.
 
@@ -55,9 +65,12 @@ class KeySpellings:
         self._destination = destination
         self._job = job
         self._column = plan.names.uuid or ""
-        self._property = plan.names.property_of(self._column) if self._column else None
-        known = plan.properties.get(self._property or "")
-        self._data_type: str | None = data_type_of(known) if known else None
+        self._compound = CompoundKeyReader(plan, plan.request.key_parts) if plan.request.key_parts else None
+        names = self._compound.names if self._compound else [plan.names.property_of(self._column) or ""]
+        self._types = {name: data_type_of(plan.properties[name]) if name in plan.properties else "" for name in names}
+        """The data types of the key's properties, or "" if they are unknown."""
+        self._property, self._data_type = ("key", "") if self._compound else next(iter(self._types.items()))
+        self._listed: dict[object, list[tuple[str, Any]]] | None = None
         self._forms: list[tuple[str, bool]] = []
         self.other_names: list[str] = []
         self.sample: list[tuple[str, Any]] = []
@@ -75,7 +88,8 @@ class KeySpellings:
         If the server does not allow these reads, report a note and continue, because the writes can still succeed.
         """
         try:
-            if self._column or self._has_numbers_in_content():
+            may_double = self._compound and self._stays_beside() and all(self._types.values())
+            if self._column or may_double or self._has_numbers_in_content():
                 self.saw_no_objects = not (yield from self._read_sample())
                 if self.saw_no_objects:
                     return
@@ -96,16 +110,12 @@ class KeySpellings:
         object has more than one possible uuid. For `uuid="content"`, any uuid will do if the rows may have floats.
         """
         plan = self._destination.plan
-        if self.contents and (
-            plan.layout.is_cut or any(type(it.first) in {int, float} for it in plan.columns.values())
-        ):
+        may_have_floats = plan.layout.is_cut or any(type(it.first) in {int, float} for it in plan.columns.values())
+        if self.contents and may_have_floats:
             return next(iter(self.contents))
         for uuid, key in self.sample:
-            candidates = self._derived(key, self._forms)
-            if len(candidates) > 1:
-                for other in candidates:
-                    if other != uuid:
-                        return other
+            if len(candidates := self._derived(key, self._forms)) > 1:
+                return next(other for other in candidates if other != uuid)
         return None
 
     def keep_seen(self) -> None:
@@ -121,8 +131,7 @@ class KeySpellings:
 
     def _read_names(self) -> Flow[None]:
         """Read the aliases of the class, and list each combination of a class name and a number format to try."""
-        name = self._destination.class_name
-        definition = self._destination.plan.definition
+        name, definition = self._destination.class_name, self._destination.plan.definition
         aliases: dict[str, str] = {}
         try:
             aliases = yield from read_aliases(FIRST_WITH_ALIASES)
@@ -136,21 +145,29 @@ class KeySpellings:
     def _read_sample(self) -> Flow[bool]:
         """Read the uuids and keys of a few objects into `sample`. Return False if there are no stored objects."""
         name, tenant = self._destination.class_name, self._destination.tenant
-        properties = [self._property or ""] if self._column else None
-        pager = TenantPager(self._job.connection, name, tenant, _SAMPLED_OBJECTS, properties)
+        properties = [*self._types] if self._column or self._compound else None
         try:
-            objects = yield from pager.page("")
+            objects = yield from TenantPager(self._job.connection, name, tenant, _SAMPLED_OBJECTS, properties).page("")
         except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
             if is_tenant_missing(str(error)):
                 return False
             if getattr(error, "status_code", None) in {404, 405, 422}:  # single objects may still be found
                 return True
             raise
-        if not self._column:
+        if properties is None:
             self.contents.update((item["id"], section(item, "properties")) for item in objects)
-        keys = ((item["id"], section(item, "properties").get(self._property or "")) for item in objects)
-        self.sample = [(uuid, key) for uuid, key in keys if not is_blank(key)]
+        self.sample = self._stored_keys(objects)
         return bool(objects)
+
+    def _stored_keys(self, objects: Sequence[JsonObject]) -> list[tuple[str, Any]]:
+        keys = ((item["id"], self._key_of(section(item, "properties"))) for item in objects)
+        return [(uuid, key) for uuid, key in keys if not is_blank(key)]
+
+    def _key_of(self, values: JsonObject) -> Any:
+        """Return the key among the properties of a row or an object, or None. A compound key is one text."""
+        with suppress(ValueError):
+            return self._compound.text(values) if self._compound else values.get(self._property)
+        return None
 
     def uuids_of(self, key: Any) -> list[str]:
         """Return the uuids under which the object with this key may be stored, possibly including the default uuid."""
@@ -182,67 +199,74 @@ class KeySpellings:
         if not rows:
             return
         self.strays = self.strays or (yield from self._find_strays(rows, older))
-        items: list[object] = [item for read in parts for item in read.part.items[:1]]
-        item = items[0] if items else dict[str, Any]()
-        by_key = {self._comparable(value): (given, value, uuid) for given, value, uuid in rows}
+        item: object = next((item for read in parts for item in read.part.items), dict[str, Any]())
+        by_key = {self._comparable(row.key): row for row in rows}
         for uuid, key in [*self.strays, *(yield from self._with_same_keys(rows, older))]:
             row = by_key.get(self._comparable(key))
-            if row and uuid not in {row[2], *self.uuids_of(row[0])}:
-                if self._is_duplicate(row[1], key):
+            if row and uuid not in row.uuids:
+                if self._stays_beside() and (self._data_type != "text" or row.key == key):
                     raise ValueError(self._describe(uuid, key, item))
                 self._job.say(Note(self._describe(*self.strays[0], item)))
         if 2 * len(self.strays) > len(self.sample):
             self._job.say(Note(self._describe(*self.strays[0], item)))
 
-    def _with_same_keys(self, rows: Sequence[tuple[Any, Any, str]], older: OlderUuids) -> Flow[list[tuple[str, Any]]]:
+    def _with_same_keys(self, rows: Sequence[_Row], older: OlderUuids) -> Flow[list[tuple[str, Any]]]:
         """Return the objects that have the key of a new row. Only a class whose sample has strays pays for that."""
-        if not (self.strays and self._stays_beside() and self._property and self._data_type):
+        if not (self.strays and self._stays_beside()):
             return []
-        uuids = [[uuid, *self.uuids_of(given)] for given, _, uuid in rows]
-        existing = yield from older.find([(self._destination, some) for some in uuids])
-        keys = [value for (_, value, _), some in zip(rows, uuids, strict=True) if existing.isdisjoint(some)]
-        found = yield from self._job.look_up.with_keys(self._destination, self._property, self._data_type, keys)
-        new = set(map(self._comparable, keys))
-        return [(uuid, key) for uuid, key in found.items() if self._comparable(key) in new]
+        existing = yield from older.find([(self._destination, row.uuids) for row in rows])
+        new = {self._comparable(row.key): row.values for row in rows if existing.isdisjoint(row.uuids)}
+        if new and self._listed is None:
+            found = yield from self._job.look_up.with_keys(self._destination, self._types, new.values())
+            if found is not None:
+                keys = ((uuid, self._key_of(values)) for uuid, values in found.items())
+                return [(uuid, key) for uuid, key in keys if self._comparable(key) in new]
+            self._listed = yield from self._list_keys()
+        return [stray for key in new for stray in (self._listed or {}).get(key, ())]
+
+    def _list_keys(self) -> Flow[dict[object, list[tuple[str, Any]]]]:
+        """Read all objects, in place of a search. Return by their keys those that have other uuids."""
+        name = self._destination.class_name
+        pager = TenantPager(self._job.connection, name, self._destination.tenant, "auto", [*self._types])
+        listed: dict[object, list[tuple[str, Any]]] = {}
+        while objects := (yield from self._job.look_up.retry(pager.next_page, name)):
+            for uuid, key in self._stored_keys(objects):
+                if uuid not in self.uuids_of(key):
+                    listed.setdefault(self._comparable(key), []).append((uuid, key))
+        return listed
 
     def _stays_beside(self) -> bool:
         """Other sources count an unnamed `id` from 1 too, and a sync deletes the older object."""
         request = self._destination.plan.request
         return bool(request.uuid) and request.creates and request.delete_missing is None
 
-    def _is_duplicate(self, value: Any, stored: Any) -> bool:
-        """Return True if a row whose key is like a stored one is sure to leave two objects for one key."""
-        return self._stays_beside() and (self._data_type != "text" or value == stored)
-
-    def _find_strays(self, rows: Sequence[tuple[Any, Any, str]], older: OlderUuids) -> Flow[list[tuple[str, Any]]]:
+    def _find_strays(self, rows: Sequence[_Row], older: OlderUuids) -> Flow[list[tuple[str, Any]]]:
         """Return the sampled objects whose keys lead to no stored object. `rows` show how the source spells keys."""
         sampled = {uuid for uuid, _ in self.sample}
         stored = {self._comparable(key): uuid for uuid, key in self.sample}
-        matched = {
-            stored[key]: [uuid, *self.uuids_of(given)]
-            for given, value, uuid in rows
-            if (key := self._comparable(value)) in stored
-        }
-        suspects = dict(matched)
-        # Check all sampled objects only if stored keys give the same uuids as the rows. A stored date, or the number 7
-        # for "007", does not show how the rows spell the key.
-        are_alike = (given == value or {*self.uuids_of(given)} & {*self.uuids_of(value)} for given, value, _ in rows)
-        if self._data_type != "date" and all(are_alike):
-            suspects = {uuid: self.uuids_of(key) for uuid, key in self.sample if not is_uuid(key)} | matched
+        matched = {stored[key]: row.uuids for row in rows if (key := self._comparable(row.key)) in stored}
+        suspects = self._judged_sample(rows) | matched
         suspects = {uuid: candidates for uuid, candidates in suspects.items() if sampled.isdisjoint(candidates)}
         existing = yield from older.find([(self._destination, candidates) for candidates in suspects.values()])
         return [(uuid, key) for uuid, key in self.sample if uuid in suspects and existing.isdisjoint(suspects[uuid])]
 
-    def _keys(self, parts: Sequence[ReadPart]) -> Iterator[tuple[Any, Any, str]]:
-        """Yield three values for each valid row with a key: the key as given, the key as it is stored, and the uuid."""
+    def _judged_sample(self, rows: Sequence[_Row]) -> dict[str, list[str]]:
+        # A stored date, or 7 for "007", does not show how the rows spell the key. But any spelling gives version 5.
+        alike = (row.given == row.key or {*row.uuids[1:]} & {*self.uuids_of(row.key)} for row in rows)
+        are_alike = self._data_type != "date" and all(alike)
+        judged = ((uuid, key) for uuid, key in self.sample if are_alike or uuid[14] != "5")
+        return {uuid: self.uuids_of(key) for uuid, key in judged if not is_uuid(key)}
+
+    def _keys(self, parts: Sequence[ReadPart]) -> Iterator[_Row]:
+        """Yield the valid rows that have a key. A row's own uuid may find an object that its key does not lead to."""
         request = self._destination.plan.request
         for read in parts:
             for position, (values, uuid, _) in enumerate(read.entries):
-                row = read.part.rows[position]
-                if request.uses_own_uuid(read.part.given(position)):
-                    continue  # its own uuid may find an object that its key does not lead to
-                if not (isinstance(values, Exception) or is_blank(given := row.get(self._column))):
-                    yield given, values.get(self._property, given), uuid
+                if not (isinstance(values, Exception) or request.uses_own_uuid(read.part.given(position))):
+                    given = self._key_of(values) if self._compound else read.part.rows[position].get(self._column)
+                    key = given if self._compound else values.get(self._property, given)
+                    if not is_blank(given):
+                        yield _Row(given, key, [uuid, *self.uuids_of(given)], {self._property: key} | values)
 
     def _comparable(self, key: Any) -> object:
         """Normalize a key, so that different spellings of the same date or number are equal."""
@@ -256,27 +280,26 @@ class KeySpellings:
         whole = _WHOLE_NUMBER.fullmatch(text)
         return whole[1] if whole else text
 
-    def _key_in(self, item: object) -> str:
-        """Return the Python source that reads the key from a row like `item`, such as `row["isbn"]`, for a message."""
+    def _key_in(self, item: object, column: str) -> str:
+        """Return the Python source that reads a column from a row like `item`, such as `row["isbn"]`, for a message."""
         if hasattr(item, "__getitem__"):
-            is_path = self._column in self._destination.plan.edits.found_paths
-            keys = self._column.split(".") if is_path else [self._column]
+            keys = column.split(".") if column in self._destination.plan.edits.found_paths else [column]
             return "row" + "".join(f'["{key}"]' for key in keys)
-        spelling = self._column.replace("_", "").casefold()  # the column of a typed object has the server's name
+        spelling = column.replace("_", "").casefold()  # the column of a typed object has the server's name
         names = [name for name in dir(item) if name.replace("_", "").casefold() == spelling and name[0] != "_"]
-        attribute = names[0] if names and self._column not in names else self._column
-        return f"row.{attribute}"
+        return f"row.{names[0] if names and column not in names else column}"
 
     def _describe(self, uuid: str, key: Any, item: object) -> str:
-        name = self._destination.class_name
-        creates = self._destination.plan.request.creates
-        effect = "become duplicates" if creates else "are not found"
+        name, request = self._destination.class_name, self._destination.plan.request
+        columns = request.key_parts or [self._column]
+        parts = ", ".join(self._key_in(item, column) for column in columns)
+        call = f'key_uuid("FormerName", {parts})' if self._compound else f'generate_uuid5({parts}, "FormerName")'
         return (
-            f"{name} has objects whose uuids are not derived from {self._column} as this call derives them, such as "
-            f"{uuid} with the {self._property} {shortened(key)}. Rows with such keys {effect}. This happens if the "
-            "objects were created with random uuids, after a copy from another class, or if keys are spelled in "
-            "another way. Give each row the uuid of its object: "
-            f'for a copy, uuid=lambda row: generate_uuid5({self._key_in(item)}, "FormerName"). '
+            f"{name} has objects whose uuids are not derived from {' and '.join(columns)} as this call derives them, "
+            f"such as {uuid} with the {self._property} {shortened(key)}. Rows with such keys "
+            f"{'become duplicates' if request.creates else 'are not found'}. This happens if the objects were created "
+            "with random uuids, after a copy from another class, or if keys are spelled in another way. "
+            f"Give each row the uuid of its object: for a copy, uuid=lambda row: {call}. "
             f'To add the rows anyway, write "{name}" there, or name no key.'
         )
 

@@ -37,11 +37,9 @@ def report_unread(job: JobContext, error: WeaviateBaseError) -> None:
     """Warn of duplicates if an import can go on after a lookup has failed with `error`. Otherwise raise that."""
     if not is_unanswerable(error):
         raise error
-    risk = "rows that the class has under other uuids may be stored again"
-    if getattr(error, "status_code", None) == 403:
-        job.say(Note(f"without the permission to read, {risk}"))
-    else:
-        job.say(Note(f"{risk}, because a look-up failed: {error}"))
+    is_forbidden = getattr(error, "status_code", None) == 403
+    cause = "without the permission to read" if is_forbidden else f"after a failed look-up ({error})"
+    job.say(Note(f"{cause}, rows that the class has under other uuids may be stored again"))
 
 
 class OlderUuids:

@@ -17,7 +17,7 @@ import logging
 from contextlib import suppress
 from functools import cached_property, partial
 from itertools import compress
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._core.arguments import batched
 from weaviate._core.definitions import ABOUT, replication_factor
@@ -40,7 +40,7 @@ from weaviate.exceptions import (
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Iterable, Mapping, Sequence
 
     from weaviate._query.stages import QueryApi
     from weaviate.connect.connection import BaseConnection
@@ -54,6 +54,7 @@ _KEYS_PER_QUERY = 100
 _VALUE_FIELDS = {"int": "valueInt", "number": "valueNumber", "date": "valueDate", "boolean": "valueBoolean"}
 _REQUESTS_AT_ONCE = 4
 _PAGE_SIZE = 500
+_ANSWERED = ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateGraphQLError
 
 _LOG = logging.getLogger("weaviate")
 
@@ -65,8 +66,7 @@ def is_unanswerable(error: WeaviateBaseError) -> bool:
 
     This happens if a role or a proxy does not allow the read. Transient errors and 401 don't count.
     """
-    answered = ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateGraphQLError
-    return isinstance(error, answered) and getattr(error, "status_code", None) != 401 and not may_pass(error)
+    return isinstance(error, _ANSWERED) and getattr(error, "status_code", None) != 401 and not may_pass(error)
 
 
 class _Place(NamedTuple):
@@ -166,22 +166,28 @@ class UuidLookUp:
         pager = Pager(destination.class_name, destination.tenant, _PAGE_SIZE, vectors=self._listed_vectors)
         return {item["id"]: item for item in (yield from pager.listed(sorted(set(uuids)), include))}
 
-    def with_keys(self, destination: Destination, name: str, data_type: str, keys: Sequence[Any]) -> Flow[JsonObject]:
-        """Return the values of the property `name` by uuid, for objects that have one of the keys, or its words.
+    def with_keys(
+        self, destination: Destination, types: Mapping[str, str], keys: Iterable[JsonObject]
+    ) -> Flow[dict[str, JsonObject] | None]:
+        """Return the objects that have one of the keys, or its words. `types` has the data types of its properties.
 
-        The answer comes from one replica. It lacks the keys for which the query failed, as it does without an index.
+        The answer comes from one replica. It is None if a query reaches its limit, or fails as it does for a stopword.
         """
         from weaviate._query.conditions import combined, condition
 
-        found: JsonObject = {}
-        field = _VALUE_FIELDS.get(data_type, "valueText")
-        for start in range(0, len(keys), _KEYS_PER_QUERY):
-            equal = [condition(name, "Equal", **{field: key}) for key in keys[start : start + _KEYS_PER_QUERY]]
-            where = combined("Or", *equal)
-            find = partial(self._queries.find, destination.class_name, destination.tenant, where, _UUIDS_PER_QUERY)
-            with suppress(TypeError, ValueError, UnexpectedStatusCodeException, WeaviateGraphQLError):
-                rows = yield from self.retry(partial(find, [name]), destination.class_name)
-                found |= {uuid: row[name] for uuid, row in rows.items()}
+        found: dict[str, JsonObject] = {}
+        fields = {name: _VALUE_FIELDS.get(data_type, "valueText") for name, data_type in types.items()}
+        find = partial(self._queries.find, destination.class_name, destination.tenant)
+        for some in batched(keys, _KEYS_PER_QUERY):
+            equal = ([condition(name, "Equal", **{fields[name]: key[name]}) for name in fields] for key in some)
+            where = combined("Or", *(combined("And", *parts) if parts[1:] else parts[0] for parts in equal))
+            try:
+                rows = yield from self.retry(partial(find, where, _UUIDS_PER_QUERY, [*fields]), destination.class_name)
+            except (TypeError, ValueError, *_ANSWERED):
+                return None
+            if len(rows) == _UUIDS_PER_QUERY:
+                return None
+            found |= rows
         return found
 
     def living_targets(
@@ -198,7 +204,7 @@ class UuidLookUp:
             return {}
         selected = [selection_of(destination.plan.properties[name]) for name in names]
         rows: dict[str, JsonObject] = {}
-        with suppress(ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateGraphQLError):
+        with suppress(*_ANSWERED):
             for some in batched(uuids, _UUIDS_PER_QUERY):
                 rows |= yield from self._queries.find(
                     destination.class_name, destination.tenant, by_uuids(some), len(some), selected
@@ -235,7 +241,7 @@ class UuidLookUp:
                 among = self._agreed if asks_replicas else self._queries.among
                 query = partial(among, name, tenant, uuids, selected=dates)
                 found = yield from self.retry(query, name)
-        except (ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
+        except _ANSWERED as error:
             if is_tenant_missing(str(error)):  # the first objects may create it
                 return set()
             self._may_query = getattr(error, "status_code", None) != 403
