@@ -21,6 +21,7 @@ from weaviate._server.catalog import Catalog, ClassLookUp, look_up_class, when_l
 from weaviate._server.error_texts import is_forbidden
 from weaviate._server.listed_vectors import ListedVectors
 from weaviate._server.objects import Pager, get_object
+from weaviate._server.shard_check import ShardCheck
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.search.refused_reads import read_with_fallback
 from weaviate.types import TypedClass
@@ -211,12 +212,18 @@ class Target:
         with suppress(UnexpectedStatusCodeException):
             listed = yield from pager.listed(uuids, "vector")
             found = {item["id"]: item for item in listed}
-            # A list silently lacks what its replica has missed, and the objects of a shard that is away.
-            definition = yield from self.definition()
-            is_complete = replication_factor(definition) == 1 and not has_several_shards(definition)
+            is_complete = len(found) == len(uuids) or (yield from self._has_listed_all())
             for write in writes:
                 if (item := found.get(write.uuid_to_read)) or is_complete:
                     write.stored = [item]
+
+    def _has_listed_all(self) -> Flow[bool]:
+        """A list silently lacks what its replica has missed, and the objects of a shard that is away."""
+        definition = yield from self.definition()
+        if replication_factor(definition) > 1:
+            return False
+        shards = ShardCheck(self.connection, self.class_name, self.tenant, definition)
+        return not has_several_shards(definition) or ((yield from shards.check()) == "present" and shards.is_on)
 
     def read(self, uuid: str | None) -> Flow[JsonObject | None]:
         """Return the stored object with its vectors, None if there is none, or `UNREADABLE`.

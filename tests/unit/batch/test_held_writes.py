@@ -9,7 +9,7 @@ import pytest
 import weaviate
 from tests.support.blocking_facade import blocking_client
 from tests.support.definitions import prop, stored, uid
-from tests.support.stand_ins import URL, AsyncTransport, ScriptedLocalMode, answer
+from tests.support.stand_ins import URL, AsyncTransport, DisguisedLocalMode, ScriptedLocalMode, answer
 from tests.support.tools import generated_module
 from weaviate.config import Retry
 from weaviate.exceptions import BatchError, WeaviateBaseError, WeaviateTimeoutError
@@ -86,6 +86,34 @@ def test_343_objects_are_written_back_with_their_vectors_in_a_few_requests(clien
 
     assert len(server.requests) == 1 + 4 + 4  # the class, the reads and the writes
     assert likes_and_vectors(admin) == [(1, [1, n]) for n in range(343)]
+
+
+@pytest.mark.parametrize(
+    ("shards", "is_trusted"),
+    [
+        (answer(200, [{"status": "READY"}]), True),
+        (answer(200, [{"status": "UNAVAILABLE"}]), False),
+        (answer(403), False),
+    ],
+    ids=["all answer", "one is away", "the check is refused"],
+)
+def test_objects_that_a_list_lacks_are_read_alone_unless_all_shards_answer(Paper, shards, is_trusted):
+    server = DisguisedLocalMode(answers={"/shards": shards})
+    with server.client() as client:
+        client.schema.create_class(PAPER | {"shardingConfig": {"desiredCount": 3}})
+        for n in range(5):
+            client.data_object.create({"likes": 0}, "Paper", uid(n))
+        papers = list(client.with_options(repairs=False).data_object.iterate(Paper))
+        for paper in papers:
+            client.data_object.delete(paper.uuid, "Paper")
+        server.requests.clear()
+
+        with client.batch as batch:
+            write_back(batch, papers)
+
+        read = {request.target.partition("?")[0] for request in server.requests if is_read(request)}
+        assert len(read - {"/v1/objects"}) == (0 if is_trusted else 5)
+        assert batch.failed_objects == []
 
 
 def test_a_larger_request_reads_100_objects_at_a_time(client, admin, server, read_papers):
