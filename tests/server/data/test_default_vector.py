@@ -5,6 +5,7 @@ from uuid import uuid4
 import pytest
 
 from tests.support.definitions import prop, rows, uid
+from weaviate.exceptions import BatchError
 
 pytestmark = [pytest.mark.since("1.31"), pytest.mark.not_for("file", "reopened", reason="the same as memory")]
 VECTOR = [0.5, 0.25]
@@ -71,8 +72,12 @@ def test_what_was_read_can_be_written(client, name):
     client.batch.import_objects(table, copy)
     copied = client.data_object.get_by_id(uid(1), class_name=copy, with_vector=True)
     client.schema.delete_class(copy)
-    with pytest.warns(UserWarning, match="vectors.default is stored"):
-        client.batch.update_objects(name, [table.to_pylist()[0] | {"vectors.default": [1.0, 0.0]}])
+    edited = [table.to_pylist()[0] | {"vector": [1.0, 0.0]}]
+    with pytest.raises(BatchError, match="stand for the same vector"):
+        client.batch.update_objects(name, edited, raise_on_error=True)
+    with pytest.raises(BatchError, match="stand for the same vector"):
+        client.batch.import_objects(edited, name, raise_on_error=True)
+    client.batch.update_objects(name, edited, vector="vector")
 
     assert (copied["vector"], copied["properties"]) == (VECTOR, {"n": 1})
     assert client.data_object.get_by_id(uid(1), class_name=name, with_vector=True)["vector"] == [1, 0]
