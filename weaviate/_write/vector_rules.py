@@ -243,13 +243,20 @@ class VectorRules:
         others = outdated - embedded
         return all(self._compares_all_texts(each, compares_sources=compares_sources) for each in others)
 
-    def needless_vectors(self, body: JsonObject, release: tuple[int, ...]) -> list[str]:
-        """Return the vectors that the server computes again, although the patch has none of their sources."""
+    def needless_vectors(self, body: JsonObject, stored: JsonObject | None, release: tuple[int, ...]) -> list[str]:
+        """Return the vectors that the server computes again, although the patch changes none of their sources.
+
+        Without the object `stored`, return those for which that is possible.
+        """
         values: JsonObject = body["properties"]
         at_risk = self.left_to_server(body) if values else self.computed.keys() - vectors_of(body).keys()
-        unrelated = sorted(at_risk - self.computed_from(values) - self._computed_from_blobs(values))
-        has_text = self._has_text(values)
-        return [each for each in unrelated if self._is_embedded_anyway(each, body, release, changes_text=has_text)]
+        changes = {} if stored is None else self._changes(values, stored)
+        needless: list[str] = []
+        for vector in sorted(at_risk - self.computed_from(changes) - self._computed_from_blobs(changes)):
+            others = {name: value for name, value in values.items() if not self._is_source(name, value, vector)}
+            if self._is_embedded_anyway(vector, body, release, changes_text=self._has_text(others)):
+                needless.append(vector)
+        return needless
 
     def ignored_sources(self, body: JsonObject, release: tuple[int, ...]) -> list[str]:
         """Return the sources in the patch whose change a server of this release ignores, because they are not texts."""

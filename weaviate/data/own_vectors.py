@@ -6,6 +6,7 @@ prevent that, but it can undo the vector of another writer. So it is done only i
 Nothing shows who has computed a stored vector, and one class can have both kinds. So such an update reads its object,
 sends the plain patch, and reads again. If the vector has changed, the update restores it, and later updates of the
 class send the stored vectors along. An object whose vectors the client has just seen computed gets the patch alone.
+The first read also shows whether a source in the patch is a change. If it is, the new vector is the right one.
 """
 
 from __future__ import annotations
@@ -52,10 +53,11 @@ def update_one(
     rules, named = patch
     log_each_once(ignored_sources(rules, named, apis.release))
     update = Update(apis, body | {"properties": named["properties"]}, references, target.level, sent, {})
-    needless = rules.needless_vectors(named, apis.release)
-    is_at_risk = bool(ComputedObjects.of(apis).unknown(body, needless))
+    computed = ComputedObjects.of(apis)
+    is_at_risk = bool(computed.unknown(body, rules.needless_vectors(named, None, apis.release)))
     before = (yield from target.read(body["id"])) if is_at_risk else None
-    if before and vectors_of(before).keys() & needless:
+    needless = rules.needless_vectors(named, before, apis.release) if before else []
+    if before and vectors_of(before).keys() & computed.unknown(body, needless):
         yield from _send_and_keep(target, update, rules, before, needless)
     else:
         yield from update_object(apis, body, references, target.level, sent)

@@ -170,13 +170,18 @@ def test_whether_a_server_is_sure_to_embed_each_changed_source(rules, patch, rel
         (unnamed(textFields=["title"]), holding({"note": "x"}), [UNNAMED]),
         (unnamed(), holding({}, **TENANT), [UNNAMED]),
         (unnamed(), holding({"photo": "aGk="}, **TENANT), []),
+        (unnamed(), holding({"title": "tides"}), []),
+        (unnamed(), holding({"title": "tides"}, **TENANT), [UNNAMED]),
+        (unnamed(), holding({"title": "x"}, **TENANT), []),
+        (two_vectors(), holding({"title": "tides", "note": "x"}), ["head"]),
         (unnamed(), holding({"photo": None}, **TENANT), [UNNAMED]),
         (unnamed(), holding({"scan": "aGk="}, **TENANT), [UNNAMED]),
         (named(head=["title"]), holding({"likes": 1}, vector=[1.0], **TENANT), []),
     ],
 )
-def test_the_vectors_that_a_server_computes_although_the_patch_has_none_of_their_sources(rules, patch, needless):
-    assert rules.needless_vectors(patch, OLD) == needless
+def test_the_vectors_that_a_server_computes_although_the_patch_changes_none_of_their_sources(rules, patch, needless):
+    assert rules.needless_vectors(patch, holding({"title": "tides"}), OLD) == needless
+    assert {*rules.needless_vectors(patch, None, OLD)} >= {*needless}
 
 
 @pytest.mark.parametrize(
