@@ -44,6 +44,7 @@ RULES: tuple[Rule, ...] = (
     imported_rows.ERASURE,
     exported_vectors.OLD_EMBEDDINGS,
     vectors.DEAD_VECTOR,
+    vectors.KEPT_PART,
     vectors.KEPT_TEXT,
     vectors.EMPTIED_VECTOR,
     vectors.KEPT_VALUE,

@@ -15,9 +15,10 @@ The server compares the old and the new texts to decide whether it embeds an obj
 * It reads stored dates and uuids as strings, so a patch embeds them, unlike a write of the whole object.
 
 A bulk update empties a text before removing it, and sends the stored vectors with the patch. A single update refuses
-to remove a text, and `own_vectors` keeps its vectors. Both refuse to leave nothing to embed. The last two bugs have no
-workaround in a patch: it would have to write values that the caller did not give, and could undo another writer's
-change. So an update that is sure to leave a former value in a vector is refused.
+to remove a text, and `own_vectors` keeps its vectors. Both refuse to leave nothing to embed, and to remove a text of a
+multimodal vector. The last two bugs have no workaround in a patch: it would have to write values that the caller did
+not give, and could undo another writer's change. So an update that is sure to leave a former value in a vector is
+refused.
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/merge.go#L247
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modules/compare.go#L113
 https://github.com/weaviate/weaviate/pull/11789
@@ -351,11 +352,11 @@ class VectorRules:
             return filler
         return _INVISIBLE_TEXT if name in self._never_blank else ""
 
-    def embedded_placeholders(self, body: JsonObject, placeholders: JsonObject) -> list[str]:
-        """Return the texts whose placeholder stays in a vector, because a multimodal model embeds each text apart."""
+    def removed_parts(self, body: JsonObject) -> list[str]:
+        """Return the texts that the patch removes from a multimodal vector. Such a model embeds each text apart."""
         settings = [module_settings(self.computed[vector]) for vector in self.left_to_server(body)]
         fields = {name for each in settings for name in each.get("textFields") or ()}
-        return [name for name, value in placeholders.items() if name in fields and value != []]
+        return [name for name, value in body["properties"].items() if value is None and name in fields]
 
     def raced_vectors(
         self, values: JsonObject, kept: Collection[str], before: JsonObject, after: JsonObject

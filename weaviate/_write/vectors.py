@@ -89,6 +89,21 @@ def computed_patch(
     return rules, body
 
 
+def _refuse_kept_part(target: Target, write: Write) -> Flow[None]:
+    """A multimodal vector has a part for each text, also for an empty one. Only an empty list has none."""
+    patch = yield from computed_patch(target, write.values, write.vectors)
+    if patch is None:
+        return
+    rules, body = patch
+    for name in rules.removed_parts(body):
+        stored = yield from target.stored(write)
+        if stored and rules.plan(body, stored, target.connection.apis.release).placeholders.get(name, []) != []:
+            raise Refusal(
+                f"Weaviate would remove {target.class_name}.{name} but keep a text in its place in the multimodal "
+                "vector. Write the object without it by data_object.replace, or pass vector="
+            )
+
+
 def _refuse_kept_text(target: Target, write: Write) -> Flow[None]:
     """The server embeds before it removes. A None for a text that the object lacks removes nothing, and passes."""
     patch = yield from computed_patch(target, write.values, write.vectors)
@@ -159,6 +174,7 @@ def _refuse_kept_value(target: Target, write: Write) -> Flow[None]:
             )
 
 
+KEPT_PART = Rule("stale-vector", PATCHES, marks.NONE, _refuse_kept_part)
 KEPT_TEXT = Rule("stale-vector", {"patch"}, marks.NONE, _refuse_kept_text)
 EMPTIED_VECTOR = Rule("stale-vector", PATCHES, marks.BLANK | marks.EMPTY, _refuse_emptied_vector)
 KEPT_VALUE = Rule("stale-vector", PATCHES, marks.ALWAYS, _refuse_kept_value)

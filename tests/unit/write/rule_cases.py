@@ -16,6 +16,7 @@ from weaviate._write.write import ALL, PATCHES, Rule
 USUAL = CONTAINERS.keys() - {"selected object"}
 DEFAULT_KEYWORDS = {"uuid": None, "if_exists": None}.items()
 ROWS = [[1.0, 2.0], [3.0, 4.0]]
+MULTIMODAL = {"vectorizer": {"multi2vec-clip": {"textFields": ["note"]}}, "vectorIndexType": "hnsw"}
 
 
 class Result(NamedTuple):
@@ -157,6 +158,14 @@ CASES = {
         kinds={"import", "bulk patch"},  # other calls take no vector from a column
     ),
     "a write without a named vector": Case(vectors.DEAD_VECTOR, {"title": "waves"}, is_right=leaves_no_dead_vector),
+    "None for a text of a multimodal vector": Case(
+        vectors.KEPT_PART,
+        {"title": "waves", "note": None},
+        "keep a text in its place in the multimodal vector",
+        is_right=has_no_note_in_its_vector,
+        containers=USUAL - {"dataframe"},
+        definition=ITEM | {"vectorConfig": ITEM["vectorConfig"] | {"body": MULTIMODAL}},
+    ),
     "None for an embedded text": Case(
         vectors.KEPT_TEXT,
         {"title": "waves", "note": None},

@@ -16,6 +16,7 @@ ORDER = {
     "the shape of a stored vector needs no check": ([vectors.VECTOR_SHAPE], [origins.OWN_VECTORS]),
     "a write that would erase values needs no vectors": ([origins.UNREAD_VALUES], [origins.OWN_VECTORS]),
     "a vector that is kept is not dead": ([origins.OWN_VECTORS], [vectors.DEAD_VECTOR]),
+    "update_objects is no way out for a multimodal vector": ([vectors.KEPT_PART], [vectors.KEPT_TEXT]),
     "a refused write leaves no class behind": (but(classes.DECLARED_CLASS), [classes.DECLARED_CLASS]),
 }
 
