@@ -30,10 +30,19 @@ def create_declared(target: Target, names: Iterable[str]) -> Flow[bool]:
     stored = properties_by_name(found.definition or {})
     missing = [name for name in names if name not in stored and name in properties_by_name(wanted)]
     lacks_class = not (found.may_exist or target.kind in PATCHES)
-    if not (lacks_class or (found.definition and missing)) or target.may_not_create:
+    if not (lacks_class or (found.definition and missing)):
+        return False
+    return (yield from create_missing(target, wanted, missing, lacks_class=lacks_class))
+
+
+def create_missing(
+    target: Target, wanted: JsonObject, names: Sequence[str], *, lacks_class: bool = False
+) -> Flow[bool]:
+    """Create the class `wanted`, or else its properties `names`. Return False where auto-schema would not either."""
+    if target.may_not_create:
         return False
     try:
-        is_created = yield from _create(target, wanted, missing, lacks_class=lacks_class)
+        is_created = yield from _create(target, wanted, names, lacks_class=lacks_class)
     except UnexpectedStatusCodeException as error:
         if error.status_code not in {403, 404, 405}:
             error.add_note(f"To leave the class to auto-schema, use {way_to_accept(DECLARED_CLASS.name)}.")

@@ -14,10 +14,12 @@ import orjson
 
 from weaviate._core.arguments import has_rows
 from weaviate.connect.encoding import encode_json
-from weaviate.types import is_mapping
+from weaviate.types import is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
+
+    from weaviate._core.objects import ExtraRow
 
 ALWAYS = 1 << 0
 TYPED = 1 << 1  # the call has a typed class or a typed object
@@ -32,9 +34,18 @@ WHOLE_FLOAT = 1 << 9
 PLACE = 1 << 10  # coordinates with a third field
 ROWS = 1 << 11  # a vector that is a list of lists
 SPELLINGS = 1 << 12  # two keys such as "title" and "Title"
+OPEN_TEXT = 1 << 13  # a row of `with_extra_properties` that has a `RESPELLED` text
 
 EXACT = 2**53
 """Up to this size, a 64-bit float holds every integer."""
+
+_UUID = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
+_SECOND = r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d"
+RESPELLED = re.compile(
+    rf"(?!{_UUID}\Z)(?i:[0-9a-f]{{32}}|(?:urn:uuid:)?{_UUID}|.{_UUID}.)"
+    rf"|{_SECOND}(?:(?:\.\d+)?[+-]00:00|(?:\.\d*0|\.\d{{10,}}|,\d+)(?:Z|[+-]\d\d:\d\d))"
+)
+"""A text that the server can read as a uuid or a date, and would then return in another spelling."""
 
 _IN_JSON = (
     (BLANK, re.compile(rb'[\[,]"(?:[^\x21-\x7e]|\\[a-z])*"[\],]')),
@@ -137,6 +148,22 @@ def _marks_in_json(value: Any) -> int:
     if encoded == b"[[]]":
         return EMPTY
     return sum(mark for mark, pattern in _IN_JSON if pattern.search(encoded))
+
+
+def _has_respelled_text(value: Any) -> bool:
+    if isinstance(value, str):
+        return RESPELLED.fullmatch(value) is not None
+    if is_list_or_tuple(value):
+        return any(map(_has_respelled_text, value))
+    return is_object(value) and any(map(_has_respelled_text, value.values()))
+
+
+def marks_of_extra_row(row: ExtraRow) -> int:
+    """Return the mark of the values that `with_extra_properties` has added to a row."""
+    try:
+        return OPEN_TEXT if _has_respelled_text([row.get(name) for name in row.extra_names]) else 0
+    except RecursionError:  # sending the write reports a value that contains itself
+        return 0
 
 
 def _may_have_rows(vector: Any) -> bool:

@@ -1,7 +1,7 @@
 """The ordered list of the rules for writes. A rule corrects a write or refuses it, and never warns.
 
 Names and values come first, because they rarely need the stored object. The rules for vectors follow those that change
-values or add vectors. The rule that changes the schema comes last, so that a refused write leaves nothing behind.
+values or add vectors. The rules that change the schema come last, so that a refused write leaves nothing behind.
 """
 
 from __future__ import annotations
@@ -10,9 +10,10 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type
+from weaviate._core.objects import ExtraRow
 from weaviate._server.catalog import ClassLookUp
-from weaviate._write import classes, exported_vectors, imported_rows, names, origins, values, vectors
-from weaviate._write.marks import ALWAYS, PARTIAL, READ, TYPED, marks_of
+from weaviate._write import classes, exported_vectors, imported_rows, names, open_texts, origins, values, vectors
+from weaviate._write.marks import ALWAYS, PARTIAL, READ, TYPED, marks_of, marks_of_extra_row
 from weaviate._write.write import Refusal, Target, Write, way_to_accept
 from weaviate.types import TypedClass
 
@@ -50,6 +51,7 @@ RULES: tuple[Rule, ...] = (
     vectors.KEPT_VALUE,
     vectors.KEPT_EMBEDDING,
     classes.DECLARED_CLASS,
+    open_texts.OPEN_TEXTS,
 )
 
 _OTHER_WORDS: dict[str, set[Kind]] = {
@@ -113,6 +115,8 @@ def marked(
         marks |= TYPED
         if isinstance(given, TypedClass) and cast("Any", given)._origin.was_read:
             marks |= READ
+    if given.__class__ is ExtraRow:
+        marks |= marks_of_extra_row(cast("ExtraRow", given))
     if unloaded:
         marks |= PARTIAL
     return Write(uuid, properties, vector, given, marks, unloaded=unloaded) if marks & triggers_of(kind) else None

@@ -3,6 +3,8 @@
 import copy
 import pickle
 from dataclasses import dataclass
+from datetime import UTC, datetime
+from uuid import UUID
 
 import pytest
 
@@ -327,14 +329,70 @@ def test_an_update_keeps_the_other_values_and_the_vector(client, filled):
     assert (hit.text, extra_properties(hit)) == ("sea", SPARSE | {"seen": True})
 
 
-def test_a_text_property_keeps_a_hash_and_a_date_as_they_are(client, chunks):
-    values = {"md5": "d41d8cd98f00b204e9800998ecf8427e", "created": "2027-01-02T10:00:00+00:00"}
-    for key in values:
-        client.schema.property.create(chunks, prop(key, "text"))
+MD5 = "d41d8cd98f00b204e9800998ecf8427e"
+GUID = str(UUID(MD5))
+TIME = "2027-01-02T10:00:00"
 
-    client.data_object.create(with_extra_properties(chunks(text="a"), values), chunks)
 
-    assert extra_properties(client.query.get(chunks).with_all_properties().first()) == values
+def types_of(client, name):
+    return {each["name"]: each["dataType"][0] for each in client.schema.get(name)["properties"]}
+
+
+@pytest.mark.parametrize("write", [*WRITES, *UPDATES])
+def test_each_write_keeps_a_text_that_reads_as_a_uuid_or_a_date(client, chunks, write):
+    parts = [{"n": 1, "old": {"a": MD5}}, {"md5": MD5, "old": {"b": MD5}}]
+    values = {"md5": MD5, "times": [f"{TIME}+00:00"], "file": {"size": 3, "parts": parts}}
+    if write in UPDATES:
+        client.data_object.create(chunks(uuid=uid(1), text="old", word_count=1))
+
+    (WRITES | UPDATES)[write](client, with_extra_properties(chunks(uuid=uid(1), text="a"), values), chunks)
+
+    assert extra_properties(stored(client, chunks)) == values
+
+
+def test_only_a_spelling_that_would_change_makes_a_key_a_text(client, chunks, name):
+    texts = [GUID.upper(), f"{{{GUID}}}", f"urn:uuid:{GUID}", f"{TIME}-00:00", f"{TIME}.120Z", f"{TIME}.0+02:00"]
+    texts += [f"{TIME},5Z", f"{TIME}.1234567891Z"]
+    kinds = dict.fromkeys(texts, "text") | {GUID: "uuid", f"{TIME}Z": "date", f"{TIME}.123+02:00": "date"}
+    values = {f"key{n}": text for n, text in enumerate(kinds)}
+    objects = {"guid": UUID(MD5), "at": datetime(2027, 1, 2, 10, tzinfo=UTC)}
+
+    client.data_object.create(with_extra_properties(chunks(uuid=uid(1), text="a"), values | objects), chunks)
+
+    assert extra_properties(stored(client, chunks)) == values | {"guid": GUID, "at": f"{TIME}Z"}
+    types = types_of(client, name)
+    assert [types[key] for key in values | objects] == [*kinds.values(), "uuid", "date"]
+    guessed = with_extra_properties(chunks(uuid=uid(2), text="a"), {f"other{n}": text for n, text in enumerate(texts)})
+    client.with_options(accept=["auto-schema"]).data_object.create(guessed, chunks)
+    assert {*extra_properties(stored(client, chunks, 2)).values()}.isdisjoint(texts)
+
+
+@pytest.mark.parametrize("write", ["create", "batch", "import", "upsert rows"])
+@pytest.mark.parametrize(
+    ("first", "second", "reason"),
+    [(GUID, MD5, r"has made \w+\.key a uuid"), ({"n": 1}, {"md5": MD5}, r"would make \w+\.key\.md5 a uuid")],
+    ids=["a uuid", "a new nested field"],
+)
+def test_a_text_that_no_property_can_keep_needs_consent(client, chunks, write, first, second, reason):
+    client.data_object.create(with_extra_properties(chunks(text="a"), {"key": first}), chunks)
+    row = with_extra_properties(chunks(uuid=uid(1), text="a"), {"key": second})
+
+    with pytest.raises(FAILURES, match=reason):
+        WRITES[write](client, row, chunks)
+    assert stored(client, chunks) is None
+
+    WRITES[write](client.with_options(accept=["auto-schema"]), row, chunks)
+    assert GUID in str(extra_properties(stored(client, chunks)))
+
+
+def test_a_key_that_was_created_as_a_uuid_or_is_a_date_takes_any_spelling(client, chunks):
+    client.schema.property.create(chunks, prop("guid", "uuid"))
+    client.data_object.create(with_extra_properties(chunks(text="a"), {"at": f"{TIME}.123Z"}), chunks)
+    row = with_extra_properties(chunks(uuid=uid(1), text="a"), {"guid": MD5, "at": f"{TIME}.120Z"})
+
+    client.data_object.create(row, chunks)
+
+    assert extra_properties(stored(client, chunks)) == {"guid": GUID, "at": f"{TIME}.12Z"}
 
 
 @pytest.mark.parametrize("write", [*WRITES, *UPDATES])

@@ -10,7 +10,7 @@ import weaviate
 from tests.support.definitions import ONE
 from tests.unit.write.write_paths import CONTAINERS, ITEM, OBJECTS, OWN, TABLES, TYPED, computed_from, embed
 from weaviate._core.definitions import properties_by_name, without_properties
-from weaviate._write import classes, exported_vectors, imported_rows, names, origins, values, vectors
+from weaviate._write import classes, exported_vectors, imported_rows, names, open_texts, origins, values, vectors
 from weaviate._write.write import ALL, PATCHES, Rule
 
 USUAL = CONTAINERS.keys() - {"selected object"}
@@ -199,4 +199,6 @@ CASES = {
         definition=without_properties(ITEM, ["codes"]),
         may_refuse="Item has no property 'codes'. Correct the name",
     ),
+    # `test_extra_properties.py` has these writes, because only a row of `with_extra_properties` has open keys.
+    "a hash in an open key": Case(open_texts.OPEN_TEXTS, {}, containers=()),
 }

@@ -28,6 +28,7 @@ from weaviate.exceptions import (
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Mapping, Sequence
 
+    from weaviate._core.objects import ExtraRow
     from weaviate.classes.record import Model
     from weaviate.classes.record_writes import Patch
     from weaviate.connect.flow import Flow
@@ -45,7 +46,7 @@ class Change(NamedTuple):
 
     `sent` and `patch` are set for a typed object. `own_uuids` are the uuids to try before the one that its key gives.
     `queued_targets` are the uuids of the unfinished rows that the row of an upsert referred to when it was queued.
-    `extra_names` are the keys that `with_extra_properties` has added, which the class may lack.
+    `extra_row` is set for a row of `with_extra_properties`.
     `for_matches` is the argument `changes` of an update by a filter, as the program gave it.
     `embedded` has the properties that each `Embed` of the call reads, by the name of its vector.
     """
@@ -62,7 +63,7 @@ class Change(NamedTuple):
     own_uuids: Sequence[str] = ()
     patch: Patch | None = None
     queued_targets: Sequence[str] = ()
-    extra_names: Sequence[str] = ()
+    extra_row: ExtraRow | None = None
     for_matches: object = None
     embedded: Mapping[str, Collection[str]] | None = None
 
@@ -183,7 +184,7 @@ class Patches:
         return True
 
     def _checked(self, kind: Kind, body: JsonObject, change: Change) -> Flow[JsonObject]:
-        given: object = change.typed
+        given: object = change.typed if change.extra_row is None else change.extra_row
         if change.for_matches is not None:
             kind, given = "filter patch", change.for_matches
         model = model_of(given, self.request.given_class)

@@ -97,6 +97,7 @@ class JobContext:
             destination.tenant,
             self.level,
             found=found,
+            is_dry=self.is_dry,
             gets_vectors_later=plan.request.chooses_vectors,
         )
 

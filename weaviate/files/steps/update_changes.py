@@ -28,7 +28,7 @@ from weaviate._core.definitions import (
     vectors_by_name,
 )
 from weaviate._core.hints import did_you_mean
-from weaviate._core.objects import EXTRA_KEYS_ADVICE, ColumnVector, vector_fields, vectors_of
+from weaviate._core.objects import EXTRA_KEYS_ADVICE, ColumnVector, ExtraRow, vector_fields, vectors_of
 from weaviate._core.server_faults import harmed_by_blank_texts
 from weaviate._server.catalog import ClassLookUp
 from weaviate._server.embed import single_embeds, text_name, text_names
@@ -148,7 +148,8 @@ class Changes:
             **vector_fields(vectors),
         }
         replaced_references = {name: references[name] for name in references if name in properties}
-        return Change(number, body, replaced_references, creation=creation, extra_names=extra_names)
+        extra_row = item if type(item) is ExtraRow else None
+        return Change(number, body, replaced_references, creation=creation, extra_row=extra_row)
 
     def _of_typed(self, number: int, sent: object_origin.Sent, uuid: str, vector: Any, tenant: str | None) -> Change:
         """Return the change for a typed object. `uuid` comes from its key, and is "" without one."""
@@ -281,7 +282,8 @@ class Changes:
         body = self._without_null_texts(_creation_body(change, self._definition or {}, self.vectors))
         check_required(body["properties"], change.typed, self._request.given_class)
         if self._request.is_strict:
-            self._check_names(omit(body["properties"], *change.extra_names), is_closed=True)
+            extra_names = change.extra_row.extra_names if change.extra_row else ()
+            self._check_names(omit(body["properties"], *extra_names), is_closed=True)
         return body
 
     def _sources_of(self, embed: Embed) -> list[str]:
