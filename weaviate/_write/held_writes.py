@@ -31,6 +31,9 @@ if TYPE_CHECKING:
 GROUP_SIZE = 100
 """The maximum number of writes whose stored objects are read together."""
 
+TRIGGERS_IN_BLOCK = rules.triggers_of("add")
+"""The marks for which a write of a block has a rule."""
+
 
 class Postponed(Exception):
     """A rule needs something that is cheaper for many writes at once."""

@@ -95,6 +95,24 @@ def _rules_for(kind: Kind, marks: int) -> list[Rule]:
     return [rule for rule in RULES if rule.triggers & marks and kind in rule.kinds]
 
 
+def marks_of_write(
+    model: object, properties: Any, vector: Any, given: object, unloaded: Mapping[str, Collection[str]] | None
+) -> int:
+    """Return all marks of a write. For the arguments, see `marked`."""
+    if not hasattr(properties, "values"):  # sending it raises the error
+        return 0
+    marks = marks_of(properties, vector) | ALWAYS
+    if model is not None:
+        marks |= TYPED
+        if isinstance(given, TypedClass) and cast("Any", given)._origin.was_read:
+            marks |= READ
+    if type(given) is ExtraRow:
+        marks |= marks_of_extra_row(given)
+    if unloaded:
+        marks |= PARTIAL
+    return marks
+
+
 def marked(
     kind: Kind,
     model: object,
@@ -108,17 +126,7 @@ def marked(
 
     `model` is the typed class of the call, if it has one. For the other arguments, see `Write`.
     """
-    if not hasattr(properties, "values"):  # sending it raises the error
-        return None
-    marks = marks_of(properties, vector) | ALWAYS
-    if model is not None:
-        marks |= TYPED
-        if isinstance(given, TypedClass) and cast("Any", given)._origin.was_read:
-            marks |= READ
-    if given.__class__ is ExtraRow:
-        marks |= marks_of_extra_row(cast("ExtraRow", given))
-    if unloaded:
-        marks |= PARTIAL
+    marks = marks_of_write(model, properties, vector, given, unloaded)
     return Write(uuid, properties, vector, given, marks, unloaded=unloaded) if marks & triggers_of(kind) else None
 
 

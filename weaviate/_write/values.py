@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _FIRST_WITH_BLOCKMAX = (1, 30)
+_EXACT_FLOAT = float(marks.EXACT)
 
 
 def _is_stored(target: Target, write: Write, name: str) -> Flow[bool]:
@@ -218,13 +219,22 @@ def _with_ints(value: Any) -> Any:
     return int(value) if is_whole and str(value) != "-0.0" else value
 
 
-def _send_whole_floats_as_ints(_: Target, write: Write) -> Flow[None]:
+def whole_floats_as_ints(values: JsonObject) -> JsonObject:
     """JSON with `1.0` is rejected for an int, while a message is not. `1` is the same number for any property."""
+    result = {**values}
+    for name, value in values.items():
+        kind = value.__class__
+        if kind is float and 0.0 < value <= _EXACT_FLOAT:  # a shortcut for speed
+            if value.is_integer():
+                result[name] = int(value)
+        elif kind is not str and kind is not int and marks.marks_of_values([value]) & marks.WHOLE_FLOAT:
+            result[name] = _with_ints(marks.plain(value))
+    return result
+
+
+def _send_whole_floats_as_ints(_: Target, write: Write) -> Flow[None]:
     yield from ()
-    write.values = dict(write.values)
-    for name, value in write.values.items():
-        if value.__class__ not in {str, int, bool} and marks.marks_of_values([value]) & marks.WHOLE_FLOAT:
-            write.values[name] = _with_ints(marks.plain(value))
+    write.values = whole_floats_as_ints(write.values)
 
 
 # Jobs convert each value to the type of its property.

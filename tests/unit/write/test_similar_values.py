@@ -105,6 +105,18 @@ def test_whole_floats_are_sent_as_integers_in_lists_and_nested_objects(client, s
     assert found == {"counts": [1, 2**53], "box": {"label": "a", "count": 3}}
 
 
+def test_a_block_sends_only_whole_floats_as_integers_and_leaves_the_dict_alone(server):
+    values = {"a": 3.0, "b": -3.0, "c": 0.0, "d": -0.0, "e": 1e300, "f": 3.5, "g": [2.0], "h": "1.0"}
+
+    with server.client(query_api="graphql") as client, client.batch as batch:
+        batch.add_data_object(values, "Sample")
+
+    [request] = [each for each in server.requests if each.target.startswith("/v1/batch")]
+    [sent] = json.loads(request.content)["objects"]
+    assert list(map(repr, sent["properties"].values())) == ["3", "-3", "0", "-0.0", "1e+300", "3.5", "[2]", "'1.0'"]
+    assert repr(values["a"]) == "3.0"
+
+
 def test_a_huge_float_and_a_negative_zero_are_sent_as_floats(client, server):
     create(client, {"sizes": [1.0, 1e300, -0.0]})
 
