@@ -146,14 +146,18 @@ def test_a_class_without_expiry_takes_one_request_for_each_query(client, caplog)
     assert sum("attempt" in each.getMessage() for each in caplog.records) == 2
 
 
-def test_a_reference_from_a_batch_is_refused_if_a_server_would_delete_its_object_early(client):
+def test_a_reference_from_a_batch_only_warns_of_a_server_because_an_update_renews_its_object(client, monkeypatch):
     memory = create(client, "_lastUpdateTimeUnix", DAY)
     store(client, memory, range(2))
+    start = time.time_ns()
 
-    with client.batch as batch, pytest.raises(ValueError, match="too early"):
-        batch.add_reference(uuid_of(0), memory, "answers", uuid_of(1), memory)
+    with pytest.warns(ProductionWarning, match="too early"), client.batch as batch:
+        batch.add_reference(uuid_of(0), memory, "answers", uuid_of(0), memory)
+    monkeypatch.setattr(time, "time_ns", lambda: start + DAY * 10**9 * 3 // 4)
+    client.data_object.update({"text": "tide"}, memory, uuid_of(0))
+    monkeypatch.setattr(time, "time_ns", lambda: start + DAY * 10**9 * 3 // 2)
 
-    assert not client.data_object.get_by_id(uuid_of(0), class_name=memory).answers
+    assert [(each.n, len(each.answers)) for each in client.data_object.iterate(memory)] == [(0, 1)]
 
 
 def test_a_reference_from_a_batch_is_stored_if_objects_expire_by_their_creation(client):
