@@ -1,7 +1,7 @@
 """The ordered list of the rules for writes. A rule corrects a write or refuses it, and never warns.
 
 Names and values come first, because they rarely need the stored object. The rules for vectors follow those that change
-values or add vectors. The rule that changes the schema comes last, so that a refused write leaves nothing behind.
+values or add vectors. The rules that change the schema come last, so that a refused write leaves nothing behind.
 """
 
 from __future__ import annotations
@@ -10,9 +10,10 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type
+from weaviate._core.objects import ExtraRow
 from weaviate._server.catalog import ClassLookUp
-from weaviate._write import classes, exported_vectors, imported_rows, names, origins, values, vectors
-from weaviate._write.marks import ALWAYS, PARTIAL, READ, TYPED, marks_of
+from weaviate._write import classes, exported_vectors, imported_rows, names, open_texts, origins, values, vectors
+from weaviate._write.marks import ALWAYS, PARTIAL, READ, TYPED, marks_of, marks_of_extra_row
 from weaviate._write.write import Refusal, Target, Write, way_to_accept
 from weaviate.types import TypedClass
 
@@ -44,11 +45,13 @@ RULES: tuple[Rule, ...] = (
     imported_rows.ERASURE,
     exported_vectors.OLD_EMBEDDINGS,
     vectors.DEAD_VECTOR,
+    vectors.KEPT_PART,
     vectors.KEPT_TEXT,
     vectors.EMPTIED_VECTOR,
     vectors.KEPT_VALUE,
     vectors.KEPT_EMBEDDING,
     classes.DECLARED_CLASS,
+    open_texts.OPEN_TEXTS,
 )
 
 _OTHER_WORDS: dict[str, set[Kind]] = {
@@ -92,6 +95,24 @@ def _rules_for(kind: Kind, marks: int) -> list[Rule]:
     return [rule for rule in RULES if rule.triggers & marks and kind in rule.kinds]
 
 
+def marks_of_write(
+    model: object, properties: Any, vector: Any, given: object, unloaded: Mapping[str, Collection[str]] | None
+) -> int:
+    """Return all marks of a write. For the arguments, see `marked`."""
+    if not hasattr(properties, "values"):  # sending it raises the error
+        return 0
+    marks = marks_of(properties, vector) | ALWAYS
+    if model is not None:
+        marks |= TYPED
+        if isinstance(given, TypedClass) and cast("Any", given)._origin.was_read:
+            marks |= READ
+    if type(given) is ExtraRow:
+        marks |= marks_of_extra_row(given)
+    if unloaded:
+        marks |= PARTIAL
+    return marks
+
+
 def marked(
     kind: Kind,
     model: object,
@@ -105,15 +126,7 @@ def marked(
 
     `model` is the typed class of the call, if it has one. For the other arguments, see `Write`.
     """
-    if not hasattr(properties, "values"):  # sending it raises the error
-        return None
-    marks = marks_of(properties, vector) | ALWAYS
-    if model is not None:
-        marks |= TYPED
-        if isinstance(given, TypedClass) and cast("Any", given)._origin.was_read:
-            marks |= READ
-    if unloaded:
-        marks |= PARTIAL
+    marks = marks_of_write(model, properties, vector, given, unloaded)
     return Write(uuid, properties, vector, given, marks, unloaded=unloaded) if marks & triggers_of(kind) else None
 
 

@@ -10,12 +10,13 @@ import weaviate
 from tests.support.definitions import ONE
 from tests.unit.write.write_paths import CONTAINERS, ITEM, OBJECTS, OWN, TABLES, TYPED, computed_from, embed
 from weaviate._core.definitions import properties_by_name, without_properties
-from weaviate._write import classes, exported_vectors, imported_rows, names, origins, values, vectors
+from weaviate._write import classes, exported_vectors, imported_rows, names, open_texts, origins, values, vectors
 from weaviate._write.write import ALL, PATCHES, Rule
 
 USUAL = CONTAINERS.keys() - {"selected object"}
 DEFAULT_KEYWORDS = {"uuid": None, "if_exists": None}.items()
 ROWS = [[1.0, 2.0], [3.0, 4.0]]
+MULTIMODAL = {"vectorizer": {"multi2vec-clip": {"textFields": ["note"]}}, "vectorIndexType": "hnsw"}
 
 
 class Result(NamedTuple):
@@ -157,6 +158,14 @@ CASES = {
         kinds={"import", "bulk patch"},  # other calls take no vector from a column
     ),
     "a write without a named vector": Case(vectors.DEAD_VECTOR, {"title": "waves"}, is_right=leaves_no_dead_vector),
+    "None for a text of a multimodal vector": Case(
+        vectors.KEPT_PART,
+        {"title": "waves", "note": None},
+        "keep a text in its place in the multimodal vector",
+        is_right=has_no_note_in_its_vector,
+        containers=USUAL - {"dataframe"},
+        definition=ITEM | {"vectorConfig": ITEM["vectorConfig"] | {"body": MULTIMODAL}},
+    ),
     "None for an embedded text": Case(
         vectors.KEPT_TEXT,
         {"title": "waves", "note": None},
@@ -190,4 +199,6 @@ CASES = {
         definition=without_properties(ITEM, ["codes"]),
         may_refuse="Item has no property 'codes'. Correct the name",
     ),
+    # `test_extra_properties.py` has these writes, because only a row of `with_extra_properties` has open keys.
+    "a hash in an open key": Case(open_texts.OPEN_TEXTS, {}, containers=()),
 }
