@@ -1,18 +1,24 @@
 """Filters and sort orders of typed classes, such as `Article.word_count > 1000` and `Article.title.asc()`."""
 
+# Properties offer editors only what programs use, so the modules of this package share private members.
+# pyright: reportPrivateUsage=false
+
 from __future__ import annotations
 
 from functools import reduce
-from typing import TYPE_CHECKING, Any, Generic, NoReturn
+from typing import TYPE_CHECKING, Any, Generic, NoReturn, cast
 
-from weaviate.classes.property_paths import R
+from weaviate._core.arguments import class_name_of
+from weaviate.classes.property import original_of
+from weaviate.classes.property_paths import R, Selectable, first_property
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from weaviate.classes.property_paths import Selectable
-    from weaviate.types import AnyDict
+    from weaviate.classes.property import TypedProperty
+    from weaviate.classes.record import Model
+    from weaviate.types import AnyDict, ClassName
 
 
 class Condition(Generic[R]):
@@ -67,11 +73,6 @@ class Condition(Generic[R]):
         return Condition({"operator": operator, "operands": operands}, self._sources + other._sources)
 
 
-def sources_of(where: object) -> tuple[Selectable[Any], ...]:
-    """Return the properties from which a typed filter was built. A dict has none."""
-    return where._sources if isinstance(where, Condition) else ()  # pyright: ignore[reportPrivateUsage]
-
-
 def _operands(where: dict[str, Any], operator: str) -> list[Any]:
     """Return the operands of a filter that has this operator, or else the filter itself.
 
@@ -115,7 +116,38 @@ def any_of(conditions: Iterable[Condition[R] | AnyDict | None]) -> Condition[R]:
 class Ordering(Generic[R]):
     """A sort order, such as `Article.title.asc()`."""
 
-    __slots__ = ("content",)
+    __slots__ = ("_sources", "content")
 
-    def __init__(self, content: dict[str, Any]) -> None:
+    def __init__(self, content: dict[str, Any], _sources: tuple[Selectable[Any], ...] = ()) -> None:
         self.content = content
+        self._sources = _sources
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Pickle only the content, as a filter does."""
+        return Ordering, (self.content,)
+
+
+def check_own_properties(model: type[Model], arguments: Iterable[object]) -> None:
+    """Raise `ValueError` if a filter, a sort order or a property is of another typed class than `model`.
+
+    The server would use the property of `model` that has the same name. Other arguments, such as dicts, pass.
+    """
+    for argument in arguments:
+        for each in argument._sources if isinstance(argument, (Condition, Ordering)) else (argument,):
+            found = first_property(cast("Any", each)) if isinstance(each, Selectable) else None
+            if found is not None and model._properties.get(found.name) is not found:
+                check_owner(found, model, f"{found.owner}.{found.attribute}")
+
+
+def check_owner(item: TypedProperty, given_class: ClassName, argument: str) -> None:
+    """Raise unless a property is of the given class, or of the class from which `with_class_name` made that."""
+    bases = given_class.__mro__ if isinstance(given_class, type) else ()
+    originals = [original for base in bases if (original := original_of(base))]
+    if any(item.belongs_to(class_name_of(owner)) for owner in (given_class, *originals)):
+        return
+    if isinstance(given_class, type) and item.is_also_named(class_name_of(given_class)):
+        return
+    advice = f"give a property of {class_name_of(given_class)}"
+    if isinstance(given_class, str):
+        advice += ". If that class is a result of with_class_name, pass it in place of its name"
+    raise ValueError(f"{argument} is of another class: {advice}")

@@ -15,6 +15,7 @@ from weaviate.batch.delete_results import count_of
 from weaviate.batch.deletion import Deletion
 from weaviate.connect.transport import extend_message
 from weaviate.data.object_reader import WriteTargets
+from weaviate.data.user_models import check_typed_arguments
 from weaviate.exceptions import BatchError, WeaviateBaseError
 from weaviate.gql.where import plain_where
 
@@ -40,6 +41,7 @@ class MissingObjects:
         self._name = job.request.class_name
         self._tenant = job.request.tenant
         self._where = _filter_of(job.request.delete_missing)
+        check_typed_arguments(job.request.given_class, job.request.delete_missing)
         self._used = PackedUuids()
         self._listed = set[str]()
 
