@@ -344,6 +344,22 @@ def test_expired_objects_inside_an_area_do_not_count_as_outside_in_silence(real)
     assert by_name.do()["data"]["Aggregate"][name] == [{"meta": {"count": 0}}]
 
 
+@pytest.mark.parametrize(("start", "seconds"), [("_creationTimeUnix", 1), ("until", 0)])
+def test_a_count_by_an_area_leaves_out_expired_objects_also_if_the_module_is_older_than_expiry(real, start, seconds):
+    given = definition(start, seconds, properties=[prop("until", "date"), prop("place", "geoCoordinates")])
+    real.schema.create_class(given)
+    older = typed({"class": given["class"], "properties": given["properties"]})
+    for degrees in 1, 9:
+        values = {"until": "2020-01-01T00:00:00Z", "place": {"latitude": degrees, "longitude": degrees}}
+        real.data_object.create(values, given["class"])
+    inside = older.place.within(100, latitude=1, longitude=1)
+    if seconds:
+        time.sleep(2.5)  # a count can lag a second behind
+
+    assert count(real.query.aggregate(older).with_where(~inside)) == 0
+    assert real.query.get(older).with_where(inside).count() == 0
+
+
 @pytest.mark.since("1.36")  # which can delete an index
 def test_a_date_without_an_index_is_named_once(real):
     memory = create(real)

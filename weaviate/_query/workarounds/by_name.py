@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from weaviate._core.definitions import data_type_of, properties_by_name, section
 from weaviate._core.server_faults import EXPIRED_OBJECTS, LARGE_INTS
 from weaviate._core.time_to_live import TimeToLive
-from weaviate._query.conditions import conditions, property_of
+from weaviate._query.conditions import conditions, operators_in, property_of
 from weaviate._query.look_ups import LookUps
 from weaviate._query.staged_query import StagedQuery, answer_to
 from weaviate._query.workaround import Workaround
@@ -37,13 +37,20 @@ class ExpiryByName(Workaround[StagedQuery, JsonObject]):
 
     A query that filters by the date of the time to live says itself which objects it wants. Jobs skip this stage,
     because their counts must match what is stored.
+
+    A typed aggregate by an area needs it if its module is older than the expiry. `GeoFilter` counts by the uuids of a
+    search, which hides expired objects, so the negation of the area would match them.
     """
 
     name = "expired objects of a class name"
     faults = (EXPIRED_OBJECTS,)
 
     def applies(self, query: StagedQuery) -> bool:
-        return query.is_by_name
+        if query.is_by_name:
+            return True
+        if query.expiring or "Aggregate" not in query.words:
+            return False
+        return any("WithinGeoRange" in operators_in(request.where) for _, request in query.classes())
 
     def run(self, query: StagedQuery) -> StageFlow[JsonObject]:
         requests = [request for _, request in query.classes() if request.kind in LivingObjects.kinds]
