@@ -80,6 +80,15 @@ def test_a_grouped_task_gets_only_the_declared_properties(reader, notes, propert
     assert "ada" not in prompt
 
 
+def test_a_grouped_task_gets_no_key_that_a_workaround_selects(reader, notes):
+    query = reader.query.get(notes).with_sort({"path": ["owner"], "order": "desc"}).with_limit(2)
+
+    prompt = query.with_generate(None, "Sum up").do()[0].additional.generate.grouped
+
+    assert "sea one" in prompt
+    assert "ada" not in prompt
+
+
 def test_a_grouped_task_gets_the_keys_that_the_query_selects_or_lists(reader, notes):
     query = reader.query.get(notes)
 
