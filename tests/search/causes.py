@@ -248,7 +248,7 @@ KNOWN_FAULTS = [
     ),
     KnownFault(
         "a write by a stale length",
-        "STALE_STATE: only a write by IsNull has a workaround",
+        "STALE_STATE: a write misses the objects whose length is stale, and checks the others only if it can read them",
         lambda given, _: given.any_is("same tokens", given.measured()),
         outcomes=("wrong write, as plain is",),
     ),

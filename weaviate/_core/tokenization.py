@@ -83,14 +83,15 @@ class Analyzer:
         return unicodedata.normalize("NFC", folded)
 
 
-def like_pattern(text: str) -> re.Pattern[str]:
+def like_pattern(text: str, *, spans_lines: bool = False) -> re.Pattern[str]:
     """Compile a `Like` pattern with the wildcards `*` and `?` to a regular expression.
 
     Each part between stars is an atomic group at its first match. That loses no matches, and avoids backtracking.
+    As on a server, the wildcards match no line break, unless `spans_lines` is True.
     """
     first, *others = (re.escape(part).replace(r"\?", ".") for part in re.split(r"\*+", text))
     middle = "".join(f"(?>.*?{part})" for part in others[:-1])
-    return re.compile(f"{first}{middle}.*{others[-1]}" if others else first)
+    return re.compile(f"{first}{middle}.*{others[-1]}" if others else first, re.DOTALL if spans_lines else 0)
 
 
 def encoded_token(token: str) -> bytes:

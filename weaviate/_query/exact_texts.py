@@ -90,6 +90,10 @@ class TextCondition:
         """The GraphQL fields that `texts` reads."""
         return _selection([self.path])
 
+    def targets(self, row: JsonObject) -> list[JsonObject]:
+        """Return the objects that have the property: the row itself, or the targets of its cross-references."""
+        return [*_targets(row, self.path)]
+
     def texts(self, row: JsonObject) -> list[str]:
         """Return all texts that a row has at the path, flattening lists and the targets of cross-references."""
         return [text for target in _targets(row, self.path) for text in listed(target.get(self.path[-1]))]

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import expiry_filter, expiry_property, has_several_shards, replication_factor
 from weaviate._core.tokenization import TOKENIZERS, Analyzer
-from weaviate._query.conditions import lone_range, narrowed, read_whole, required_filters, sort_key
+from weaviate._query.conditions import listed, lone_range, narrowed, read_whole, required_filters, sort_key
 from weaviate._query.look_ups import UUID
 
 if TYPE_CHECKING:
@@ -25,6 +25,12 @@ _SAMPLE = 100
 _PREFIX = re.compile(r"[^*?]+\**")
 
 
+def owner_definition(server: LookUps, clause: JsonObject) -> StageFlow[JsonObject]:
+    """Return the class that has the property of a write's condition, or {}. Only a referenced class may be cached."""
+    path = listed(clause["path"])
+    return server.recent_class(path[-2]) if len(path) > 1 else server.definition_if_known()
+
+
 def with_expiry_and_uuid(server: LookUps, selection: Sequence[str]) -> str:
     """Return a selection with the uuid, and in local mode with the date of a time to live, which it warns without."""
     is_local = server.connection.apis.local_time is not None
@@ -33,11 +39,17 @@ def with_expiry_and_uuid(server: LookUps, selection: Sequence[str]) -> str:
 
 
 def rows_with_texts(
-    server: LookUps, selection: Sequence[str], where: JsonObject, limit: int | None = None
+    server: LookUps,
+    selection: Sequence[str],
+    where: JsonObject,
+    limit: int | None = None,
+    *,
+    sort: Sequence[JsonObject] | None = None,
 ) -> StageFlow[tuple[Rows, bool]]:
     """Return a sample of the matches, or up to `limit`, with their uuids, and True if no other match is left."""
     where = read_whole(where) if lone_range(where) else where  # or the page has only the lowest words
-    rows, limit = yield from server.first_rows(with_expiry_and_uuid(server, selection), limit or _SAMPLE, where=where)
+    arguments: JsonObject = {"where": where, "sort": sort} if sort else {"where": where}
+    rows, limit = yield from server.first_rows(with_expiry_and_uuid(server, selection), limit or _SAMPLE, **arguments)
     may_expire = expiry_filter(server.last_seen_class(server.class_name))  # expired objects leave a page short
     return rows, len(rows) < limit and not may_expire
 

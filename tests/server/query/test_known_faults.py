@@ -778,6 +778,59 @@ def test_a_delete_by_an_unequal_length_takes_a_missing_value_for_empty(client, m
     assert matches(client, name, ALL) == left
 
 
+def reached_by(client, name, where, **options):
+    """Return the `n` of the objects that a delete would reach, as their uuids show it."""
+    answer = client.batch.delete_objects(name, where, output="verbose", dry_run=True, **options)
+    listed = {each["id"] for each in answer["results"]["objects"] or ()}
+    return [n for n in range(9) if uid(n) in listed]
+
+
+@pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
+@pytest.mark.parametrize(
+    ("data_type", "short", "long"), [("text", "sea", "Sea!"), ("int[]", [1, 2, 3], [1, 2, 3, 3])], ids=["text", "list"]
+)
+def test_a_write_spares_an_object_that_matches_only_by_its_former_length(client, make_class, data_type, short, long):
+    name = make_class(prop("n", "int"), prop("value", data_type), invertedIndexConfig=WITH_NULL_AND_LENGTH)
+    linking = make_class(prop("to", name))
+    for n, value in enumerate([short, short, long, short]):
+        client.data_object.create({"n": n, "value": value}, name, uid(n))
+        client.data_object.create({"to": [{"beacon": f"weaviate://localhost/{name}/{uid(n)}"}]}, linking, uid(n))
+    for n in 1, 3:
+        client.data_object.update({"value": long}, name, uid(n))
+    is_short, is_last = of_length("value", 3), ALL | {"valueInt": 3}
+
+    assert reached_by(client, name, of_length("value", 4) | {"operator": "NotEqual"}) == [0]
+    assert reached_by(client, name, {"operator": "Or", "operands": [is_short, is_last]}) == [0, 3]
+    assert reached_by(client, linking, is_short | {"path": ["to", name, "len(value)"]}) == [0]
+    assert client.batch.update_objects(name, {"n": 4}, where=is_short).updated == 1
+    client.batch.delete_objects(name, is_short)
+    assert sorted(matches(client, name, ALL)) == [1, 2, 3]
+
+
+@pytest.mark.since("1.33")
+def test_a_write_by_a_negated_pattern_spares_a_text_with_a_line_break(client, make_class):
+    name = make_class(prop("title", "text", tokenization="field"))
+    for n, title in enumerate(["two lines", "two\nlines", "two\nwords", "one"]):
+        client.data_object.create({"title": title}, name, uid(n))
+
+    for pattern, others in {"*lines": [2, 3], "two?lines": [2, 3], "two *": [1, 2, 3], "two*": [3]}.items():
+        like = {"path": ["title"], "operator": "Like", "valueText": pattern}
+        assert reached_by(client, name, {"operator": "Not", "operands": [like]}) == others
+    has_break = {"operator": "Not", "operands": [{"path": ["title"], "operator": "Like", "valueText": "*?"}]}
+    assert reached_by(client, name, has_break, exact=False) == [1, 2]  # the stores for frameworks rely on it
+    assert client.batch.update_objects(name, {"title": "lost"}, where=has_break).updated == 0
+
+
+@pytest.mark.since("1.33")
+def test_a_write_by_a_double_negation_spares_the_objects_that_a_range_index_lacks(client, make_class):
+    name = make_class(prop("year", "int", indexFilterable=False, indexRangeFilters=True))
+    for n, values in enumerate([{"year": 2020}, {"year": 2021}, {}]):
+        client.data_object.create(values, name, uid(n))
+
+    for other in {"operator": "NotEqual", "valueInt": 2020}, {"operator": "ContainsNone", "valueInt": [2020, 2022]}:
+        assert reached_by(client, name, {"operator": "Not", "operands": [other | {"path": ["year"]}]}) == [0]
+
+
 def test_a_uuid_that_a_batch_wrote_in_upper_case(client, make_class, check):
     name, uuid = make_class(prop("n", "int")), "abcdefab-1111-4111-8111-000000000001"
     client.rest.batch.objects_create(body={"objects": [{"class": name, "id": uuid.upper(), "properties": {"n": 1}}]})
@@ -849,6 +902,44 @@ def test_a_write_leaves_out_the_objects_that_match_only_by_old_words(server, ver
         assert [each["properties"].get("n") for each in client.data_object.iterate("Renamed")] == [None, 1]
         client.batch.delete_objects("Renamed", STARTS_WITH_S)
         assert [each["properties"] for each in client.data_object.iterate("Renamed")] == [{"title": "land"}]
+
+
+@pytest.mark.parametrize("version", since("1.30"))
+def test_a_write_leaves_out_the_objects_whose_cross_references_match_only_by_old_words(server, version):
+    settings = {"PERSISTENCE_LSM_MAX_SEGMENT_SIZE": "1", "PERSISTENCE_MAX_REUSE_WAL_SIZE": "0"}
+    classes = {"Topic": [ONLY_SEARCHABLE], "Post": [prop("about", "Topic"), prop("n", "int")]}
+    renamed, sun, moon = uid(11), uid(12), uid(13)
+    topics_of_posts = {uid(1): [renamed], uid(2): [sun], uid(3): [renamed, sun], uid(4): [renamed, moon], uid(5): []}
+
+    def by_topic(operator, text):
+        return {"path": ["about", "Topic", "title"], "operator": operator, "valueText": text}
+
+    with weaviate.Client(server(version, settings).url) as root:
+        for name, properties in classes.items():
+            root.schema.create_class({"class": name, "properties": properties, "multiTenancyConfig": {"enabled": True}})
+            root.schema.add_class_tenants(name, [weaviate.Tenant("shop")])
+        client = root.with_options(tenant="shop")
+        client.data_object.create({"title": "Sun and land"}, "Topic", sun)
+        client.data_object.create({"title": "Moon"}, "Topic", moon)
+        for title in "sea moon", "land":
+            client.batch.import_objects([{"title": title}], "Topic", uuid=lambda _: renamed)
+            reload_tenant(root, "Topic", "shop")
+        for post, topics in topics_of_posts.items():
+            links = [{"beacon": f"weaviate://localhost/Topic/{topic}"} for topic in topics]
+            client.data_object.create({"about": links}, "Post", post)
+
+        def matches_of(where):
+            answer = client.batch.delete_objects("Post", where, output="verbose", dry_run=True, exact=False)
+            return sorted(each["id"] for each in answer["results"]["objects"] or ())
+
+        assert matches_of(by_topic("GreaterThan", "r")) == [uid(2), uid(3)]
+        assert matches_of(by_topic("Like", "mo* la*")) == []  # one topic must have both words
+        if release_numbers(client.get_meta()["version"]) >= (1, 33):
+            assert matches_of({"operator": "Not", "operands": [by_topic("Like", "s*")]}) == [uid(1), uid(4), uid(5)]
+        client.batch.update_objects("Post", {"n": 1}, where=by_topic("Like", "s*"))
+        assert [each["properties"].get("n") for each in client.data_object.iterate("Post")] == [None, 1, 1, None, None]
+        client.batch.delete_objects("Post", by_topic("Like", "s*"))
+        assert [each["id"] for each in client.data_object.iterate("Post")] == [uid(1), uid(4), uid(5)]
 
 
 def test_a_write_in_parts_spares_an_object_that_matches_only_by_old_words(server):

@@ -1,4 +1,4 @@
-"""Before 1.33 and in local mode, a delete or an update by a length checks its matches.
+"""A delete or an update by a length checks its matches.
 
 tests/server/query/test_known_faults.py shows these bugs on real servers. Here, local mode imitates them.
 """
@@ -13,7 +13,7 @@ from tests.support.filtered_writes import all_of, any_of, each_write, negated, w
 from tests.support.stand_ins import answer
 from tests.unit.query.wrong_indexes import LENGTHS, NOT_THREE, UNINDEXED, WrongIndexes
 from weaviate import Client
-from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.exceptions import QueryValueError, UnexpectedStatusCodeException
 from weaviate.local.server_settings import Settings
 
 pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
@@ -33,21 +33,42 @@ def test_a_negated_length_means_the_real_length_on_a_server_without_not(write, l
     assert not any(re.search(rb"\bNot\b", request.content or b"") for request in notes.requests)
 
 
-@pytest.mark.parametrize(("version", "deleted"), [("1.28.4", [0]), ("1.28.5", [0, 1])])
-def test_other_lengths_are_checked_only_where_an_update_leaves_the_old_one(version, deleted):
-    notes = on_version(version, ("sea", "sea"), ("sea salt", "sea"))
+@each_write
+@pytest.mark.parametrize("version", ["1.28.4", "1.32.0", "1.39.0"])
+def test_a_text_that_has_a_length_only_in_the_index_is_spared(write, version):
+    notes = on_version(version, ("sea", "sea"), ("Sea!", "sea"), ("Sea!", "sea"))
 
-    assert notes.delete(where("len(text)", "Equal", 3)) == deleted
-
-
-def test_matches_that_an_old_server_does_not_list_are_spared_after_a_wrong_one():
-    notes = on_version("1.32.0", *LENGTHS, settings=Settings(maximum_results=2))
-
-    with pytest.warns(UserWarning, match="beyond the first 2 were skipped"):
-        assert notes.delete(NOT_THREE) == [1]
+    assert write(notes, any_of(where("len(text)", "Equal", 3), where("n", "Equal", 2))) == [0, 2]
 
 
-def test_an_old_server_gets_a_length_inside_an_or_unchanged():
+@each_write
+@pytest.mark.parametrize("version", ["1.32.0", "1.39.0"])
+def test_matches_beyond_the_server_s_limit_are_checked_too(write, version):
+    texts = ["Sea!", "sea", "sea", "sea", "sea", "Sea!", "sea"]
+    notes = on_version(version, *[(text, "sea") for text in texts], settings=Settings(maximum_results=4))
+
+    assert write(notes, where("len(text)", "Equal", 3)) == [1, 2, 3, 4, 6]
+
+
+def test_a_delete_raises_if_wrong_matches_fill_a_whole_request(monkeypatch):
+    monkeypatch.setattr("weaviate._query.workarounds.checked_matches.FEW", 2)
+    notes = on_version("1.32.0", ("Sea!", "sea"), ("Sea!", "sea"), ("sea", "sea"), settings=Settings(maximum_results=2))
+
+    with pytest.raises(QueryValueError, match="keeps the old length and null state of 'text'"):
+        notes.delete(where("len(text)", "Equal", 3))
+
+    assert notes.changed() == []
+
+
+def test_a_dry_run_leaves_out_the_wrong_matches_that_the_server_lists():
+    notes = on_version("1.39.0", ("Sea!", "sea"), *[("sea", "sea")] * 3, settings=Settings(maximum_results=2))
+
+    notes.delete(where("len(text)", "Equal", 3), dry_run=True)
+
+    assert notes.result["results"]["matches"] == 3
+
+
+def test_an_object_stays_a_match_if_its_real_length_satisfies_another_operand():
     notes = on_version("1.32.0", *LENGTHS)
 
     assert notes.delete(any_of(where("len(text)", "NotEqual", 0), where("len(text)", "Equal", 0))) == [0, 1, 2, 3, 4]
@@ -58,7 +79,7 @@ def test_a_check_that_an_old_server_refuses_is_only_logged(caplog):
     notes.answers["graphql"] = answer(403)
 
     assert notes.delete(NOT_THREE) == [1]
-    assert "wrong lengths in the index is incomplete" in caplog.text
+    assert "wrong lengths in the index has failed" in caplog.text
 
 
 def test_local_mode_spares_a_missing_text_and_deletes_an_expired_match():
@@ -111,18 +132,16 @@ def test_an_or_reaches_more_matches_than_the_server_lists():
     assert notes.delete(any_of(where("len(text)", "NotEqual", 0), where("n", "Equal", 0)), all=True) == [0, 1, 2, 3]
 
 
-def test_more_right_matches_than_the_server_lists_are_all_deleted(caplog):
+def test_more_right_matches_than_the_server_lists_are_all_deleted():
     notes = on_version("1.32.0", *[("salt", "salt")] * 3, settings=Settings(maximum_results=2))
 
     assert notes.delete(NOT_THREE, all=True) == [0, 1, 2]
-    assert "the server lists only 2 matches" in caplog.text
 
 
-def test_a_condition_is_checked_although_the_check_of_another_is_incomplete():
+def test_each_length_of_a_filter_is_checked():
     notes = on_version("1.32.0", ("sea", UNINDEXED), ("salt", "salt"), settings=Settings(maximum_results=2))
 
-    with pytest.warns(UserWarning, match="beyond the first 2 were skipped"):
-        assert notes.delete(all_of(where("len(text)", "NotEqual", 9), NOT_THREE)) == [1]
+    assert notes.delete(all_of(where("len(text)", "NotEqual", 9), NOT_THREE)) == [1]
 
 
 def test_a_filter_with_only_right_matches_gets_no_uuids():
@@ -136,12 +155,12 @@ def searches(notes):
     return [request for request in notes.requests if b"Get" in (request.content or b"")]
 
 
-@pytest.mark.parametrize(("version", "number"), [("1.32.0", 1), ("1.33.0", 0), ("unknown", 0)])
-def test_only_an_old_server_lists_the_matches(version, number):
+@pytest.mark.parametrize("version", ["1.32.0", "1.33.0", "unknown"])
+def test_the_check_takes_one_sorted_search(version):
     notes = on_version(version, *LENGTHS[:2])
 
     assert notes.delete(NOT_THREE) == [1]
-    assert [b"sort" in each.content for each in searches(notes)] == [True] * number  # see `LookUps.all_rows`
+    assert [b"sort" in each.content for each in searches(notes)] == [True]  # see `LookUps.all_rows`
 
 
 def test_the_server_reports_an_unknown_property():

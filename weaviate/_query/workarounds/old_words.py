@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
@@ -16,14 +17,14 @@ from weaviate._query.conditions import (
     combined,
     condition,
     conditions,
+    listed,
     negation,
     operators_in,
-    property_of,
     replaced,
 )
 from weaviate._query.exact_texts import TextCondition, first_text
 from weaviate._query.look_ups import NoAnswerError, uuids_of
-from weaviate._query.stored_texts import rows_with_texts
+from weaviate._query.stored_texts import owner_definition, rows_with_texts
 from weaviate._query.workaround import Workaround, refusal, rows_of
 from weaviate.gql.where import METADATA
 from weaviate.search.thresholds import MOST_RESULTS
@@ -48,7 +49,7 @@ class OldWords(Workaround):
     Remedy: read the texts of the matches, and exclude the objects whose words don't match. If one query can't list
     the matches, the write is provisional, and raises `QueryValueError` before a part that has a wrong match.
     Cost: one lookup of the class definition. For such a text, the client also reads the matches.
-    Limit: a text behind a cross-reference gets no check. One that only the server can split gets a warning.
+    Limit: a text that only the server can split gets a warning.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/lsmkv/cursor_segment_map.go#L33
     """
 
@@ -62,10 +63,12 @@ class OldWords(Workaround):
         return not self.server.connection.apis.is_local_mode and bool(self._clauses(request))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        definition = yield from self.server.definition_if_known()
-        texts = [TextCondition(each, definition, frozenset([first_text(each)])) for each in self._clauses(request)]
         replacements: list[tuple[JsonObject, JsonObject]] = []
-        for text in filter(_keeps_old_words, texts):
+        for clause in self._clauses(request):
+            owner = yield from owner_definition(self.server, clause)
+            text = TextCondition(clause, owner, frozenset([first_text(clause)]))
+            if not _keeps_old_words(text):
+                continue
             stale, is_complete = yield from self._stale_matches(request, text)
             if stale and request.among is not None:
                 raise refusal(server_faults.OLD_WORDS, text.path[-1])
@@ -78,9 +81,10 @@ class OldWords(Workaround):
         return (yield from rows_of(request))
 
     def _clauses(self, request: ClassRequest) -> list[JsonObject]:
-        """Return the conditions that compare a property of the class with a pattern or a range of texts."""
+        """Return the conditions that compare a property with a pattern or a range of texts."""
         clauses = [each for each in conditions(request.where) if each["operator"] in self.triggers]
-        return [each for each in clauses if property_of(each) not in {None, *METADATA} and is_text(first_text(each))]
+        clauses = [each for each in clauses if len(listed(each["path"])) % 2 == 1]  # the server reports other paths
+        return [each for each in clauses if listed(each["path"])[-1] not in METADATA and is_text(first_text(each))]
 
     def _stale_matches(self, request: ClassRequest, text: TextCondition) -> StageFlow[tuple[list[str], bool]]:
         """Return the uuids that match a condition only by old words, and True if all matches were read."""
@@ -91,7 +95,8 @@ class OldWords(Workaround):
             where = combined("And", where, request.where)
         limit = len(request.among) if request.among else MOST_RESULTS
         rows, is_complete = yield from rows_with_texts(self.server, text.selection, where, limit)
-        return uuids_of(row for row in rows if not _words_match(text, row, self.server.release)), is_complete
+        matches = partial(_words_match, text, self.server.release)
+        return uuids_of(row for row in rows if not any(map(matches, text.targets(row)))), is_complete
 
     def _excluding(self, uuids: list[str]) -> list[JsonObject]:
         if self.server.release >= FIRST_WITH_NOT:
@@ -105,10 +110,10 @@ def _keeps_old_words(text: TextCondition) -> bool:
     return has_searchable_index(text.definition) and not has_filterable_index(text.definition)
 
 
-def _words_match(text: TextCondition, row: JsonObject, release: Release) -> bool:
-    """Return True if each word of a condition fits a word of the row, which is how the server compares."""
+def _words_match(text: TextCondition, release: Release, target: JsonObject) -> bool:
+    """Return True if each word of a condition fits a word of one object, which is how the server compares."""
     analyzer, (value,) = Analyzer.of(text.definition), text.values
-    words = [word for each in text.texts(row) for word in analyzer.tokens(each)]
+    words = [word for each in listed(target.get(text.path[-1])) for word in analyzer.tokens(each)]
     if text.operator in RANGES:
         compare = COMPARISONS[text.operator]
         return all(any(compare(word, limit) for word in words) for limit in text.words_of(value, release))

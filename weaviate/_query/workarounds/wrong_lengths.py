@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
+from functools import cached_property
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import (
     data_type_of,
-    expiry_filter,
-    expiry_property,
     has_class_index,
     is_reference,
     properties_by_name,
@@ -20,16 +19,18 @@ from weaviate._query.conditions import (
     by_uuids,
     combined,
     condition,
+    conditions,
     counted_path,
-    negation,
+    listed,
     property_of,
     replaced,
-    required_filters,
     signed_conditions,
-    sort_key,
 )
+from weaviate._query.exact_texts import TextCondition
 from weaviate._query.look_ups import UUID, NoAnswerError, uuids_of
+from weaviate._query.stored_texts import owner_definition
 from weaviate._query.workaround import Workaround, rows_of
+from weaviate._query.workarounds.checked_matches import without_wrong_matches
 from weaviate._query.workarounds.null_filters import null_conditions
 
 if TYPE_CHECKING:
@@ -113,103 +114,82 @@ def _negated_lengths(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
     """
     return [
         (clause, is_negated)
-        for clause, is_negated in _lengths(request)
-        if is_negated != (clause["operator"] == "NotEqual")
-    ]
-
-
-def _lengths(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
-    """Return (condition, is_negated) for each comparison of `len(...)` of a property of the request's own class."""
-    return [
-        (clause, is_negated)
         for clause, is_negated in signed_conditions(request.where)
-        if (property_of(clause) or "").startswith("len(")
-        and clause["operator"] in COMPARISONS
-        and type(clause.get("valueInt")) is int
+        if property_of(clause) and _is_length(clause) and is_negated != (clause["operator"] == "NotEqual")
     ]
+
+
+def _is_length(clause: JsonObject) -> bool:
+    """Return True for a comparison of `len(...)`, also behind a cross-reference."""
+    path = listed(clause.get("path"))
+    is_comparison = clause["operator"] in COMPARISONS and type(clause.get("valueInt")) is int
+    return is_comparison and len(path) % 2 == 1 and path[-1].startswith("len(")
+
+
+class _Length(TextCondition):
+    """A comparison of `len(...)`, or `IsNull true`, that the client decides by the stored value."""
+
+    @cached_property
+    def path(self) -> list[str]:
+        return counted_path(self.clause)
+
+    def matches(self, row: JsonObject) -> bool:
+        return any(_fits(self.clause, len(target.get(self.path[-1]) or ())) for target in self.targets(row))
 
 
 class CheckedLengths(Workaround):
-    """Protect the objects that wrongly match `len(...)` or IsNull on servers before 1.33, and in local mode.
+    """Protect the objects that match `len(...)` by a wrong length, or before 1.28.5 IsNull by a wrong null state.
 
-    Symptom: objects that the length index lacks match every negation. Without indexNullState, it also lacks those
-    without a value. Before 1.28.5, an updated object can match by its old length too (`STALE_AFTER_RESIZE`).
-    Remedy: read the matches. If one has a wrong length, restrict the condition to the uuids of the others. The cheaper
-    lookups of `UnindexedLength` need Not, and would make local mode warn.
-    Cost: one search for each condition, which returns the property of the matches.
-    Limit: if the first 10,000 matches are right, or the search fails, the condition is sent unchanged. That is logged.
-    If one of them is wrong, all later matches are skipped, with a warning.
-    A condition inside an Or is not checked, because another operand may mean the objects that it wrongly matches.
+    Symptom: an update that keeps the words of a text, or the distinct items of a list, keeps its length in the index.
+    Before 1.28.5, so do other updates (`STALE_AFTER_RESIZE`). Objects that the index lacks match every negation.
+    Without indexNullState, it lacks those without a value. `UnindexedLength` handles them only from 1.33 on, and not
+    in local mode, where its lookups would warn.
+    Remedy: read the values of the matches, and leave out the wrong ones.
+    Cost: one search, which returns these values. Beyond 10,000 matches, each part is read again before it is written.
+    Limit: if the search fails, the filter is sent unchanged. That is logged.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/delta_analyzer.go#L78
     https://github.com/weaviate/weaviate/blob/v1.30.23/adapters/repos/db/shard_write_inverted.go
     """
 
     name = "wrong lengths in the index"
-    faults = (server_faults.LATE_PROPERTY, server_faults.UNDERSCORE_NAME, server_faults.STALE_AFTER_RESIZE)
+    faults = (
+        server_faults.LATE_PROPERTY,
+        server_faults.UNDERSCORE_NAME,
+        server_faults.STALE_STATE,
+        server_faults.STALE_AFTER_RESIZE,
+    )
     kinds = frozenset({"Write"})
     triggers = frozenset({"IsNull", *COMPARISONS})
 
     def applies(self, request: ClassRequest) -> bool:
-        apis = self.server.connection.apis
-        is_old = bool(apis.release) and apis.release < FIRST_WITH_NOT
-        return (is_old or apis.is_local_mode) and bool(self._suspects(request))
+        if self.server.connection.apis.is_local_mode:  # its index has no former lengths
+            return bool(_negated_lengths(request))
+        return bool(self._suspects(request))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        replacements: list[tuple[JsonObject, JsonObject]] = []
-        for clause, is_negated in self._suspects(request):
-            try:
-                right = yield from self._right_matches(request.where, clause, is_negated=is_negated)
-            except NoAnswerError as error:
-                self.server.say_once(self.name, f"the check for {self.name} is incomplete: {error}", is_warning=False)
-                continue
-            if right is not None:
-                kept = combined("Or", clause, negation(right)) if is_negated else combined("And", clause, right)
-                replacements.append((clause, kept))
-        return (yield from rows_of(request.changed(where=replaced(request.where, replacements))))
+        checked: list[TextCondition] = []
+        for clause in self._suspects(request):
+            length = _Length(clause, (yield from owner_definition(self.server, clause)), frozenset())
+            if self._needs_check(length):
+                checked.append(length)
+        request = yield from without_wrong_matches(self.server, request, checked, server_faults.STALE_STATE)
+        return (yield from rows_of(request))
 
-    def _suspects(self, request: ClassRequest) -> list[tuple[JsonObject, bool]]:
-        """Return (condition, is_negated) for each required condition that can match wrong objects on this server."""
-        found = _negated_lengths(request)
+    def _suspects(self, request: ClassRequest) -> list[JsonObject]:
+        """Return the conditions that can match wrong objects on this server."""
+        found = [clause for clause in conditions(request.where) if _is_length(clause)]
         if self.server.has(server_faults.STALE_AFTER_RESIZE):
-            nulls = [(clause, is_negated) for clause, is_negated in null_conditions(request) if clause["valueBoolean"]]
-            found = _lengths(request) + nulls
-        required = list(required_filters(request.where))
-        return [
-            (clause, is_negated)
-            for clause, is_negated in found
-            if (negation(clause) if is_negated else clause) in required
-        ]
+            found += [clause for clause, _ in null_conditions(request) if clause["valueBoolean"]]
+        return found
 
-    def _needs_check(self, clause: JsonObject, definition: JsonObject) -> bool:
+    def _needs_check(self, length: _Length) -> bool:
         """Return False if the class shows that the index is right, or that another workaround covers the condition."""
-        if self.server.connection.apis.is_local_mode and has_class_index(definition, "indexNullState"):
+        if self.server.connection.apis.is_local_mode and has_class_index(length.owner, "indexNullState"):
             return False  # that index lacks no object
-        [name] = counted_path(clause)
-        item = properties_by_name(definition).get(name)
+        item = properties_by_name(length.owner).get(length.path[-1])
         # `StaleNullState` has checked IsNull on texts, and `StaleReferences` all conditions on cross-references.
-        data_types = _OTHER_LISTS if clause["operator"] == "IsNull" else _OTHER_LISTS | _TEXTS
+        data_types = _OTHER_LISTS if length.operator == "IsNull" else _OTHER_LISTS | _TEXTS
         return item is not None and data_type_of(item) in data_types
-
-    def _right_matches(
-        self, where: JsonObject, clause: JsonObject, *, is_negated: bool
-    ) -> StageFlow[JsonObject | None]:
-        """Return a filter for the matches of `where` that rightly match by `clause`, or None if none is wrong."""
-        definition = yield from self.server.definition()
-        if not self._needs_check(clause, definition):
-            return None
-        [name] = counted_path(clause)
-        # Local mode warns if a query leaves out the date of a time to live. `LookUps.all_rows` explains the sort.
-        selection = " ".join(filter(None, [name, expiry_property(definition), UUID]))
-        rows, limit = yield from self.server.first_rows(selection, where=where, sort=[sort_key("_id")])
-        right = [row for row in rows if _fits(clause, len(row[name] or ())) != is_negated]
-        if len(right) == limit:
-            raise NoAnswerError(f"the server lists only {limit:,} matches")
-        if len(right) == len(rows):
-            return None
-        if expiry_filter(definition):  # only in local mode. The rows lack expired matches, which a write must reach
-            return negation(by_uuids(sorted({*uuids_of(rows)} - {*uuids_of(right)})))
-        if len(rows) == limit:
-            self.server.skipped[self.name] = f"some matches are wrong, so all beyond the first {limit:,} were skipped"
-        return by_uuids(uuids_of(right))
 
 
 def _fits(clause: JsonObject, length: int) -> bool:
