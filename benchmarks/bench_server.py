@@ -38,7 +38,7 @@ from weaviate.embedded import EmbeddedDB
 from weaviate.embedded.ports import free_ports
 
 if TYPE_CHECKING:
-    from collections.abc import Generator, Mapping, Sequence
+    from collections.abc import Callable, Generator, Mapping, Sequence
 
 HEADER = ("", "client", "wall", "ratio", "CPU", "ratio")
 WITHOUT_SLOW_INDEXES = {
@@ -249,22 +249,29 @@ class Worker:
 
 def measure(work: Work, clients: Mapping[str, Worker], client: weaviate.Client) -> list[list[str]]:
     """Run a work with all clients, in an order that turns, and return a row for each."""
-    names = list(clients)
-    times: dict[str, list[list[float]]] = {name: [] for name in names}
     if work.warms_up:
         for worker in clients.values():
             worker.run(work)
-    for number in range(work.rounds):
-        time.sleep(work.pause)
-        turn = number % len(names)
-        for name in names[turn:] + names[:turn]:
-            times[name].append(run_round(work, clients[name], client))
-    medians = {name: [median(values) for values in zip(*figures, strict=True)] for name, figures in times.items()}
-    their_wall, their_cpu = medians[names[-1]]
+    medians = take_turns(work, clients, lambda worker: run_round(work, worker, client))
+    their_wall, their_cpu = [*medians.values()][-1]
     return [
         [work.name, name, *(f"{figure:.2f}" for figure in (wall, wall / their_wall, cpu, cpu / their_cpu))]
         for name, (wall, cpu) in medians.items()
     ]
+
+
+def take_turns(
+    work: Work, clients: Mapping[str, Worker], run: Callable[[Worker], list[float]]
+) -> dict[str, list[float]]:
+    """Call `run` for each client in each round of a work, and return the medians of its figures for each client."""
+    names = list(clients)
+    times: dict[str, list[list[float]]] = {name: [] for name in names}
+    for number in range(work.rounds):
+        time.sleep(work.pause)
+        turn = number % len(names)
+        for name in names[turn:] + names[:turn]:
+            times[name].append(run(clients[name]))
+    return {name: [median(values) for values in zip(*figures, strict=True)] for name, figures in times.items()}
 
 
 def run_round(work: Work, worker: Worker, client: weaviate.Client) -> list[float]:
