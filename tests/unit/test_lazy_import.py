@@ -70,6 +70,11 @@ def test_the_code_for_imports_loads_neither_graphql_nor_numpy():
     assert loaded("import weaviate.files.jobs.job_runs") & {"graphql", "numpy"} == set()
 
 
+def test_the_commands_share_no_code_for_imports():
+    assert "asyncio" in loaded("import weaviate.cli.file_import")
+    assert "asyncio" not in loaded("import weaviate.cli.command_line")
+
+
 @pytest.mark.tools
 def test_a_client_over_http_loads_its_engine_alone():
     from tests.support.loopback import Loopback, respond
