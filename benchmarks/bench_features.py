@@ -48,13 +48,14 @@ from weaviate.embedded.ports import free_ports
 if TYPE_CHECKING:
     from collections.abc import Callable, Generator, Mapping, Sequence
 
-SMALL, LARGE = 12, 2000
+SMALL, LARGE = 12, 1500
 PAGE, LONG_PAGE = 7, 300
 SHORT_LIST, LONG_LIST = 3, 300
+UPDATES = 150
 SHELVES = 30
 MENU = {"vectorizer": "none", "properties": [prop("title", "text"), prop("dishes", "Edited")]}
 CLASSES = {
-    **{name: definition(name) for name in ("Recipe", "Listed", "Edited", "Synced", "Draft", "Embedded")},
+    **{name: definition(name) for name in ("Recipe", "Listed", "Edited", "Synced", "Draft", "Imported", "Embedded")},
     **{name: {"class": name, **MENU} for name in ("Menu", "Plan")},
     "Private": definition("Private", multiTenancyConfig={"enabled": True}),
 }
@@ -150,10 +151,10 @@ def no_copy_yet(both: Servers, feature: Feature) -> None:
 
 def features(large: int) -> list[Feature]:
     """Return all works. A large input has `large` rows."""
-    call = partial(Feature, runs=10, rounds=5)
-    job = partial(Feature, size=SMALL, runs=3, rounds=5)
+    call = partial(Feature, runs=15)
+    job = partial(Feature, size=SMALL, runs=3)
     searches = "query_with_references", "filter_by_a_key", "filter_by_a_range", "bm25", "vector_search", "hybrid"
-    new_rows = {"block": "Draft", "import_new_rows": "Draft", "import_a_new_csv_file": "Draft"}
+    new_rows = {"block": "Draft", "import_new_rows": "Imported", "import_a_new_csv_file": "Imported"}
     new_rows |= {"import_with_a_model": "Embedded"}
     return [
         Feature("start", 1),
@@ -189,8 +190,8 @@ def features(large: int) -> list[Feature]:
             for method, name in (("import_rows_again", "Recipe"), ("import_a_csv_file_again", "Listed"))
             for feature in (job(method, writes_to=name), Feature(method, large, writes_to=name))
         ),
-        *(Feature(method, size) for method in ("update_rows", "update_by_a_filter") for size in (SMALL, LONG_PAGE)),
-        job("delete_by_a_filter", rounds=3, prepare=only_its_objects, adds=-SMALL),
+        *(Feature(method, size) for method in ("update_rows", "update_by_a_filter") for size in (SMALL, UPDATES)),
+        job("delete_by_a_filter", prepare=only_its_objects, adds=-SMALL),
         Feature("delete_by_a_filter", large // 4, prepare=only_its_objects, adds=-(large // 4)),
         call("create_with_a_model", SHORT_LIST, writes_to="Embedded", adds=1),
         *(Feature("sync", size, prepare=outdated_objects, writes_to="Synced", adds=-1) for size in (SMALL, large)),
@@ -198,7 +199,10 @@ def features(large: int) -> list[Feature]:
         *(Feature("add_list_and_remove_tenants", size) for size in (SMALL, LONG_PAGE)),
         *(job("ensure_existing_classes", size=size) for size in (1, SHELVES)),
         *(Feature("import_and_search_in_local_mode", size) for size in (SMALL, large // 2)),
-        *(Feature("command_import", size, prepare=new_class, adds=size) for size in (SMALL, large)),
+        *(
+            Feature("command_import", size, prepare=new_class, writes_to="Imported", adds=size)
+            for size in (SMALL, large)
+        ),
         *(Feature(f"command_export_to_{kind}", size) for kind in ("json_lines", "csv") for size in (SMALL, large)),
         *(Feature("command_schema_diff", size) for size in (1, SHELVES)),
         *(Feature("command_copy", size, prepare=no_copy_yet) for size in (SMALL, large)),
@@ -260,6 +264,7 @@ def filled_servers(large: int) -> Generator[tuple[Servers, list[str]]]:
 def all_workers(addresses: Sequence[str], commit: str) -> Generator[dict[str, Worker]]:
     """Start a process for each client and each way to call it."""
     program = ROOT / "benchmarks" / "features_client.py"
+    python, python_of_version_4 = environment("bench"), environment("v4")
     with tempfile.TemporaryDirectory() as temporary, ExitStack() as running:
         folder = Path(temporary)
         (folder / "schema.json").write_text(json.dumps({"classes": list(CLASSES.values())}))
@@ -267,9 +272,9 @@ def all_workers(addresses: Sequence[str], commit: str) -> Generator[dict[str, Wo
         commands: dict[str, list[str | Path]] = {}
         for client, sources in ("ours", ROOT), ("release", write_sources(folder, commit)):
             for way in WAYS:
-                commands[f"{client} {way}"] = [sys.executable, "-I", program, client, way, *addresses, folder, sources]
+                commands[f"{client} {way}"] = [python, "-I", program, client, way, *addresses, folder, sources]
         for way in DICTS, ASYNCIO:
-            commands[f"v4 {way}"] = [environment("v4"), "-I", program, "v4", way, *addresses, folder]
+            commands[f"v4 {way}"] = [python_of_version_4, "-I", program, "v4", way, *addresses, folder]
         yield {name: running.enter_context(Worker(command)) for name, command in commands.items()}
 
 

@@ -382,7 +382,7 @@ class DictWorks(Works):
 
     async def import_new_rows(self, count: int) -> None:
         rows = recipes(count, are_new=True)
-        await self._import("Draft", rows, self.client, vector=vectors_of(rows))
+        await self._import("Imported", rows, self.client, vector=vectors_of(rows))
 
     async def import_rows_again(self, count: int) -> None:
         rows = recipes(count)
@@ -405,7 +405,7 @@ class DictWorks(Works):
             await done(self.client.batch.import_objects(path, self.named(name), uuid="slug", progress=False))
 
     async def import_a_new_csv_file(self, count: int) -> None:
-        await self._import_csv("Draft", recipes(count, are_new=True))
+        await self._import_csv("Imported", recipes(count, are_new=True))
 
     async def import_a_csv_file_again(self, count: int) -> None:
         await self._import_csv("Listed", recipes(count))
@@ -487,7 +487,7 @@ class DictWorks(Works):
 
     async def command_import(self, count: int) -> None:
         path, url = self.csv_file(recipes(count, are_new=True)), self.arguments.url
-        self.python("-m", "weaviate", "import", path, "--class=Draft", "--uuid=slug", f"--url={url}")
+        self.python("-m", "weaviate", "import", path, "--class=Imported", "--uuid=slug", f"--url={url}")
 
     def _export(self, count: int, name: str) -> None:
         where, url = json.dumps(self.below("Recipe", count)), self.arguments.url
@@ -689,7 +689,7 @@ class Version4Works(Works):
                 assert not result.has_errors
 
     async def import_new_rows(self, count: int) -> None:
-        await self._import("Draft", recipes(count, are_new=True))
+        await self._import("Imported", recipes(count, are_new=True))
 
     async def import_rows_again(self, count: int) -> None:
         await self._import("Recipe", recipes(count))
@@ -743,7 +743,7 @@ def run_without_loop(coroutine: Coroutine[Any, Any, None]) -> None:
 
 
 def main() -> None:
-    warnings.simplefilter("ignore")
+    warnings.showwarning = lambda *_, **__: None  # a filter would not do: a package of version 4 adds its own
     arguments = Arguments(*sys.argv[1:])
     if arguments.client == "v4":
         works: Works = Version4Works(arguments)
