@@ -124,6 +124,10 @@ def test_a_second_search_raises_and_the_first_stays(query, method):
     assert "sea" in query.build()
 
 
+def test_a_search_is_no_second_tenant(query):
+    assert set(values(query.with_tenant("ben").with_bm25("sea"), "owner")) == {"ben"}
+
+
 # After a query was sent
 
 CHANGES = {
@@ -242,6 +246,16 @@ def test_the_filter_and_the_sort_of_a_failed_request_are_not_added_to_the_next(c
     with pytest.raises(QueryValueError, match="was sent"):
         shared.with_sort(Order.title.asc())
     assert [order.n for order in shared.with_limit(5).with_consistency_level("ONE").do()] == [1]
+
+
+def test_a_failed_count_has_sent_no_sort(client):
+    query = client.query.get(Order).with_sort(Order.title.asc())
+    client.schema.update_class_tenants("Order", [weaviate.Tenant("anna", weaviate.TenantActivityStatus.COLD)])
+    with pytest.raises(WeaviateGraphQLError):
+        query.count()
+    client.schema.update_class_tenants("Order", [weaviate.Tenant("anna", weaviate.TenantActivityStatus.HOT)])
+
+    assert [order.n for order in query.with_sort(Order.n.desc()).do()] == [3, 2, 1, 0]
 
 
 def test_a_failure_does_not_free_a_query_that_was_answered(query):
