@@ -239,6 +239,15 @@ def test_a_write_is_refused_before_it_skips_an_item_that_is_a_stop_word(client, 
     assert numbers(client, name) == [0, 1]
 
 
+def test_a_write_is_refused_before_it_takes_the_words_of_one_item_for_another(client, make_class):
+    name = fill(client, make_class(NUMBER, SOURCE | {"dataType": ["text[]"]}), [{"source": ["after work"]}])
+
+    with pytest.raises(QueryValueError, match="also matches objects whose source is 'after work'"):
+        client.batch.delete_objects(name, text("ContainsAll", ["work", "after work"]))
+
+    assert numbers(client, name) == [0]
+
+
 @pytest.mark.same_on_all_versions
 def test_a_write_by_the_words_of_a_nested_text_is_refused(client, make_class):
     name = make_class({"name": "file", "dataType": ["object"], "nestedProperties": [SOURCE]})

@@ -200,9 +200,10 @@ class _Comparison:
         return set(uuids_of((yield from self._server.rows(UUID, where=where, limit=len(candidates)))))
 
     def _refuse(self, verb: str, text: TextCondition, row: JsonObject) -> None:
-        """Raise `QueryValueError` if the row has a text that the filter does not have, or that the server drops."""
+        """Raise `QueryValueError` if a text of the row is not in the filter, is dropped, or stands in for another."""
         compared = text.values - _dropped_values(text, self._server.release)
-        if others := [each for each in text.texts(row) if each not in compared]:
+        lacks_item = text.operator == "ContainsAll" and not text.matches(row)  # another item can have its words
+        if others := [each for each in text.texts(row) if lacks_item or each not in compared]:
             given = ", ".join(map(repr, sorted(text.values)))
             advice = _ADVICE_FOR_LIKE if text.operator == "Like" else _ADVICE
             values = self._server.class_name, verb, ".".join(text.path), others[0], given, f"{advice} {_IF_MEANT}"
