@@ -57,12 +57,11 @@ def _create(target: Target, wanted: JsonObject, names: Sequence[str], *, lacks_c
     if (yield from schema_calls.lacks_auto_schema(class_name, target.tenant)):
         return False
     properties = properties_by_name(wanted)
-    if lacks_class:
-        if (yield from class_creation.is_freed_by_migration(class_name)):
-            return True
-        if (yield from class_creation.create_without_references(target.connection, wanted)):
-            class_creation.remember_created(target.connection, [wanted])
-            names = [name for name, item in properties.items() if is_reference(item)]
+    if lacks_class and (yield from class_creation.is_freed_by_migration(class_name)):
+        return True
+    is_new = lacks_class and (yield from class_creation.create_without_references(target.connection, wanted))
+    if is_new:
+        names = [name for name, item in properties.items() if is_reference(item)]
     for name in names:
         try:
             yield from schema_calls.add_missing_properties(class_name, [properties[name]])
@@ -70,6 +69,8 @@ def _create(target: Target, wanted: JsonObject, names: Sequence[str], *, lacks_c
             lacks_target = is_reference(properties[name]) and error.status_code == 422  # a later write adds it
             if not lacks_target:
                 raise
+    if is_new:  # last, because each change of the schema outdates what the client remembers
+        class_creation.remember_created(target.connection, [wanted])
     return True
 
 
