@@ -130,8 +130,10 @@ class _Comparison:
             return replace(request, is_provisional=True) if reaching else request
         if reaching:
             uuids = yield from self._compare_all(request.where, reaching, partial(self._refuse_reached, reaching))
-            is_listed = uuids is not None and lists_all_targets(self._server)
-            request = request.with_checked(uuids or []) if is_listed else replace(request, is_provisional=True)
+            if uuids is not None and lists_all_targets(self._server):
+                request = request.with_checked(uuids)
+            else:
+                request = replace(request, is_provisional=True)
         yield from self._compare_skipped()
         return request
 
