@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate._core.arguments import has_rows, is_single_row, property_name_of
+from weaviate._core.arguments import has_rows, property_name_of
 from weaviate._core.definitions import (
     MULTI_VECTORIZERS,
     UNNAMED,
@@ -33,7 +33,7 @@ _MAY_EMPTY = marks.NONE | marks.BLANK | marks.EMPTY
 def _refuse_rows(target: Target, write: Write) -> Flow[None]:
     """The server stores the object before its index rejects the rows, and a queue drops the vectors beside them."""
     for name, vector in write.vectors.items():
-        if vector is None or not has_rows(vector) or is_single_row(vector):
+        if vector is None or not has_rows(vector):
             continue
         if name == UNNAMED:  # the server would reject the whole request
             raise Refusal(
