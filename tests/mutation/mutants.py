@@ -39,6 +39,10 @@ class Function:
         found = pkgutil.resolve_name(f"{self.module}:{self.name}")
         return inspect.unwrap(getattr(found, "fget", None) or getattr(found, "__func__", found))
 
+    def clear_cache(self):
+        """Make a function with `lru_cache` run again. Its earlier results would hide a mutant."""
+        getattr(pkgutil.resolve_name(f"{self.module}:{self.name}"), "cache_clear", lambda: None)()
+
 
 @dataclass
 class Mutant:
@@ -49,6 +53,7 @@ class Mutant:
 
     def activate(self):
         """Give the function the changed code, for the rest of this process."""
+        self.function.clear_cache()
         original = self.function.original
         scope = dict(original.__globals__)
         exec(f"class Holder:\n{indent(self.text, ' ')}", scope)  # `super()` needs a class

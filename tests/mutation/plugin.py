@@ -48,6 +48,8 @@ class Trials:
         self.seconds = {}
         self.kills = Counter()
         for test in tests:
+            for function in functions:
+                function.clear_cache()
             self._trace(test)
         gc.freeze()
         if failed := self._first_failure(tests, lambda: None):
