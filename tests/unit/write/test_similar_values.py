@@ -67,6 +67,11 @@ def test_a_harmful_value_is_refused(client, values, refusal):
     assert stored(client, "Site") == {}
 
 
+def test_a_refusal_that_cannot_be_accepted_names_no_word(client):
+    with pytest.raises(ValueError, match=r"leave one out$"):
+        create(client, {"title": "Alp", "Title": "Peak"})
+
+
 def test_none_is_no_second_spelling(client):
     assert create(client, {"title": None, "Title": "Alp"}) == {"title": "Alp"}
 
