@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import datetime
-import json
 import math
-import operator
 import os
 from hashlib import sha1
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 from uuid import NAMESPACE_DNS, UUID
 
 from weaviate._core.arguments import get_valid_uuid
@@ -58,40 +55,6 @@ def derived_uuid(value: Any, namespace: str) -> str:
 
 def _formatted(text: str, version: str) -> str:
     return f"{text[:8]}-{text[8:12]}-{version}{text[13:16]}-{_VARIANTS[text[16]]}{text[17:20]}-{text[20:32]}"
-
-
-def compound_key(parts: Iterable[object]) -> str:
-    """Return the text from which the uuid for a key of several values is derived. Raises `ValueError`."""
-    # Stored uuids depend on this formula. It uses JSON, because a separator could also occur inside a part.
-    return json.dumps([_key_text(part) for part in parts])
-
-
-def _key_text(part: object) -> str:
-    if isinstance(part, str) and (text := part.strip()):
-        return text
-    if isinstance(part, UUID):
-        return str(part)
-    if isinstance(part, datetime.date):
-        return _utc_text(part)
-    if (number := _whole_number(part)) is not None:
-        return str(number)
-    raise ValueError(f"a part of a key must be a text, a whole number, a uuid or a date, {part!r:.80} was given")
-
-
-def _utc_text(moment: datetime.date) -> str:
-    if not isinstance(moment, datetime.datetime):
-        moment = datetime.datetime(moment.year, moment.month, moment.day, tzinfo=datetime.UTC)
-    if moment.tzinfo is None:
-        raise ValueError(f"a datetime in a key needs a time zone, {moment!r} was given: pass tzinfo=")
-    return datetime.datetime.isoformat(moment.astimezone(datetime.UTC))  # pandas would add nanoseconds
-
-
-def _whole_number(value: object) -> int | None:
-    if isinstance(value, float):  # a larger one has lost its last digits, so different keys would get one uuid
-        return int(value) if value.is_integer() and abs(value) <= 2**53 else None
-    if isinstance(value, bool) or not hasattr(value, "__index__"):
-        return None
-    return operator.index(cast("int", value))
 
 
 def are_canonical(uuids: Sequence[str]) -> bool:

@@ -7,9 +7,9 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 from uuid import UUID
 
-from weaviate._core.arguments import get_valid_uuid
+from weaviate._core.arguments import compound_key, get_valid_uuid
 from weaviate._core.definitions import data_type_of, omit
-from weaviate._core.uuids import CONTENT, compound_key, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
+from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
 from weaviate.files.import_report import FileError
 from weaviate.files.plan.content_uuids import ContentUuids, NumberSpellings
 from weaviate.files.plan.import_plan import ASSIGNED
