@@ -51,6 +51,37 @@ def test_a_named_key_replaces_the_objects_of_the_unnamed_one(books):
     assert len(books.objects()) == 3
 
 
+def test_an_empty_cell_makes_another_record_and_a_missing_column_is_an_erasure(books):
+    books.load([{"id": 2, "title": "Tides", "pages": 7}])
+
+    with pytest.raises(ValueError, match=OTHER_RECORD):
+        books.load([{"id": 2, "title": None, "pages": 7}])
+    with pytest.raises(ValueError, match="would erase title"):
+        books.load([{"id": 2, "pages": 7}])
+
+    assert books.column("title") == ["Tides"]
+
+
+def test_a_rounded_value_another_reference_and_a_first_value_make_no_other_record(books):
+    books.create(place="geoCoordinates", note="text", tags="text[]", sequel="Book")
+    books.load([{"id": uid(1)}, {"id": uid(2)}])
+    place = {"latitude": 52.123456789, "longitude": 4.123456789}  # the server keeps 32 bits
+    first, second = ([{"beacon": f"weaviate://localhost/Book/{uid(number)}"}] for number in (1, 2))
+    books.load([{"id": 1, "place": place, "note": " ", "tags": [], "sequel": first}])
+
+    books.load([{"id": 1, "place": place, "note": "new", "tags": ["new"], "sequel": second}])
+
+    assert books.objects()[generate_uuid5(1, "Book")]["properties"]["tags"] == ["new"]
+
+
+def test_a_row_that_can_not_be_sent_fails_alone(books):
+    books.load(BLOG)
+
+    result = books.load([{"id": 1, "title": object()}, *WIKI[:1]])
+
+    assert (len(result.failed), books.column("title")) == (1, ["Kelp", "Krill", "Tides"])
+
+
 def with_a_late_collision():
     return [{"id": number, "title": f"Part {number}"} for number in range(1300, 1, -1)]
 
@@ -96,7 +127,7 @@ def test_a_generator_that_reuses_its_row_is_compared_as_each_row_was(books):
 
 @pytest.mark.parametrize("if_exists", [None, "replace"])
 @pytest.mark.parametrize(("way_out", "count"), [("uuid", 1), ("content", 2)])
-@pytest.mark.parametrize("form", ["dicts", "generator", "pandas", "csv"])
+@pytest.mark.parametrize("form", ["dicts", "generator", "pandas", "csv", "xlsx"])
 def test_a_dump_with_a_column_uuid_is_not_stored_a_second_time(books, form, way_out, count, if_exists):
     books.load([{"id": uid(1), "title": "Tides"}])
     dump = [{"uuid": uid(1), "title": "Tides"}]
@@ -126,3 +157,32 @@ def test_a_column_with_the_uuids_of_something_else_is_a_property(books):
         books.load([{"uuid": uid(number), "title": "Tides"}])
 
     assert books.column("uuid") == [uid(1), uid(2)]
+
+
+def test_a_typed_object_that_was_read_from_another_tenant_is_no_second_copy(books):
+    books.client.schema.create_class({"class": "Book", "multiTenancyConfig": {"enabled": True}})
+    books.client.schema.add_class_tenants("Book", ["north", "south"])
+    for tenant in "north", "south":
+        books.load([{"id": uid(1), "title": tenant}], tenant=tenant)
+
+    books.load(list(books.client.data_object.iterate(Book, tenant="north")), tenant="south")
+
+    assert sorted(each.title for each in books.client.data_object.iterate(Book, tenant="south")) == ["north", "south"]
+
+
+def test_a_dump_is_refused_although_the_import_creates_its_properties(books):
+    books.load([{"id": uid(1), "title": "Tides"}])
+
+    with pytest.raises(ValueError, match="would be stored again"):
+        books.load(books.file("a.csv", f"uuid,title\n{uid(1)},Tides\n"), detect_types=True)
+
+    assert books.column("title") == ["Tides"]
+
+
+def test_a_dump_is_refused_also_after_rows_without_a_uuid(books):
+    books.load([{"id": uid(1), "title": "Tides"}])
+
+    with pytest.raises(ValueError, match=f"comes from the stored object {uid(1)}"):
+        books.load([{"uuid": uid(2)}, {"uuid": None, "title": "Kelp"}, {"uuid": "b7"}, 7, {"uuid": uid(1)}])
+
+    assert books.column("title") == ["Tides"]

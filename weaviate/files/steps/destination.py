@@ -48,6 +48,8 @@ class Destination:
         """The columns that are planned again when they get a value with content."""
         self.renumbers = False
         """True if rows with the same `id` get different uuids, because the user has not named `id` as the key."""
+        self.has_free_uuids = False
+        """True if the rows have a column `uuid` that the class lacked before this import."""
         self.was_empty = False
         """True if a sample has shown that the class or tenant had no objects."""
         self.spellings: Spellings | None = None

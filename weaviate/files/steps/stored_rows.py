@@ -285,10 +285,8 @@ _DUMPED_UUID = "uuid"
 
 def has_dumped_uuids(destination: Destination) -> bool:
     """Return True if rows get random uuids, although one of their columns may have those of stored objects."""
-    plan = destination.plan
-    if destination.reader.uuids.has_key or plan.names.is_dropped(_DUMPED_UUID):
-        return False
-    return _DUMPED_UUID in plan.columns and plan.names.is_free(_DUMPED_UUID)
+    may_be_copied = destination.has_free_uuids and not destination.reader.uuids.has_key
+    return may_be_copied and not destination.plan.names.is_dropped(_DUMPED_UUID)
 
 
 class DoubtfulRows:
@@ -306,7 +304,7 @@ class DoubtfulRows:
         self._properties = {name for name in properties_by_name(definition) if name not in dropped}
         # The reader leaves out the hashes of an export, because the server would hash them again.
         self._hashes = set(names_of_hashes(definition) if plan.layout.classes else ())
-        self._own_vectors = own_vector_names(definition) if definition else []
+        self._own_vectors = own_vector_names(definition)
         self._lacking: dict[tuple[str, ...], set[str]] = {}
 
     def copies(self, read: ReadPart) -> Iterator[ImportedRow]:
