@@ -155,3 +155,17 @@ def test_a_late_key_of_a_table_in_another_spelling_is_the_same_uuid(books):
     result = books.load(pa.table({"id": [UUID] * 250 + [UUID.upper(), "é" * 36]}))
 
     assert (result.stored, result.replaced, len(result.failed)) == (1, 250, 1)
+
+
+@pytest.mark.parametrize("order", [["north", "south"], ["south", "north"]])
+def test_a_pipe_gives_a_tenant_no_row_of_another(books, load_pipe, order):
+    books.client.schema.create_class({"class": "Book", "multiTenancyConfig": {"enabled": True}})
+    books.client.schema.add_class_tenants("Book", ["north"])
+    lines = [json.dumps({"title": tenant, "_additional": {"class": "Book", "tenant": tenant}}) for tenant in order]
+
+    with pytest.raises(ValueError, match=r"south, which would"):
+        load_pipe(*lines, tenant="north")
+
+    assert "south" not in [
+        each["properties"]["title"] for each in books.client.data_object.iterate("Book", tenant="north")
+    ]

@@ -104,3 +104,31 @@ def test_a_class_without_tenants_takes_no_mixed_backup(either_client, origin, ki
         either_client.batch.import_objects(rows, "Archive")
 
     assert not either_client.schema.exists("Archive")
+
+
+def test_a_stream_without_a_tenant_is_refused_at_its_second_class(either_client):
+    origins = [{"class": "Note", "tenant": "north"}, {"distance": 1}, {"class": "Draft", "tenant": "north"}]
+    rows = [{"id": uid(number), "text": "note", "_additional": origin} for number, origin in enumerate(origins)]
+
+    with pytest.raises(ValueError, match="rows of several classes, such as Draft and Note"):
+        either_client.batch.import_objects(iter(rows), "Archive")
+
+    assert not either_client.data_object.exists(uid(2), "Archive")
+
+
+def test_a_stream_remembers_a_tenant_across_other_rows(either_client):
+    shared = {"id": uid(8), "text": "shared", "_additional": {"class": "Note"}}
+    rows = [*backup_of("north", 1), shared, *backup_of("south", 1)]
+    either_client.schema.create_class({"class": "Archive"})
+
+    with pytest.raises(ValueError, match="rows of several tenants, such as north and south"):
+        either_client.batch.import_objects(iter(rows), "Archive")
+
+    assert {"text": "south"} not in stored(either_client, "Archive").values()
+
+
+def test_an_invalid_row_of_a_backup_fails_alone(client):
+    with pytest.warns(UserWarning, match="1 of 2 objects were not stored"):
+        client.batch.import_objects([*backup_of("north", 1), 7], "Note", tenant="north", raise_on_error=False)
+
+    assert texts_of_north(client) == ["north"]

@@ -4,8 +4,9 @@ import json
 
 import pytest
 
-from tests.support.definitions import typed, uid
+from tests.support.definitions import stored, typed, uid
 from tests.unit.files.inputs import ARROW_FORMS, written
+from weaviate.exceptions import BatchError
 
 WHOLE_OBJECTS = ["dicts", "generator", "jsonl"]
 TABLES = ["pandas", "polars", "parquet", *ARROW_FORMS]
@@ -60,14 +61,34 @@ def test_a_merge_of_classes_is_named_before_it_happens(books, form):
 
 
 def test_objects_of_two_tenants_are_merged_as_the_refusal_says(with_tenants):
-    with pytest.raises(ValueError, match='To merge them, remove their key "tenant"'):
+    with pytest.raises(ValueError, match='several tenants, such as north and south.* remove their key "tenant"'):
         with_tenants.load([whole(1, tenant="north"), whole(2, tenant="south")], tenant="north")
 
     assert with_tenants.load([whole(1), whole(2)], tenant="north").stored == 2
 
 
+def test_with_the_tenant_of_a_client_the_objects_of_another_fail_one_by_one(with_tenants):
+    batch = with_tenants.client.with_options(tenant="north").batch
+
+    with pytest.raises(BatchError):
+        batch.import_objects([whole(1, tenant="north"), whole(2, tenant="south")], "Book", raise_on_error=True)
+
+    assert list(stored(with_tenants.client, "Book", tenant="north")) == [uid(1)]
+
+
+@pytest.mark.parametrize("form", WHOLE_OBJECTS)
+def test_a_class_without_tenants_takes_no_objects_of_two_tenants(books, form):
+    books.create(title="text")
+    dump = written([whole(1, tenant="north"), whole(2, tenant="south")], form, books.folder)
+
+    with pytest.raises(ValueError, match="several tenants, such as north and south, which would all go to Book"):
+        books.load(dump)
+
+    assert uid(2) not in books.objects()
+
+
 def test_objects_of_two_classes_are_merged_as_the_refusal_says(books):
-    with pytest.raises(ValueError, match='To merge them, give them all the same "class"'):
+    with pytest.raises(ValueError, match='several classes, such as Book and Draft.* give them all the same "class"'):
         books.load([whole(1), whole(2, "Draft")])
 
     books.load([whole(1), whole(2)])

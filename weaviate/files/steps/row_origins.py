@@ -65,7 +65,6 @@ class RowOrigins:
                 self._check_options(class_name, tenant)
         else:
             self._refuse_merge(self._shards.union(shards), _ADVICE)
-        self._shards.update(shards)
 
     def check_loaded(self, rows: Iterable[Any], *, is_cut: bool = False) -> None:
         """Raise `FileError` if rows that a program has loaded would be merged. `is_cut` is True for a stream."""
@@ -87,14 +86,14 @@ class RowOrigins:
     def check_objects(self, shards: Collection[RowShard]) -> None:
         """Raise `FileError` if whole objects, as the REST API returns them, would be merged.
 
-        A merge into a class that no object names is taken as intended.
+        A merge of classes into one that no object names is taken as intended.
         """
         if self._of_objects.issuperset(shards):
             return
         given = self._request
         named = self._of_objects.union(shards)
         # With the client's own tenant, the objects of other tenants fail one by one.
-        if len(_tenants(named)) > 1 and given.tenant is not None and not given.is_tenant_implied:
+        if len(_tenants(named)) > 1 and not (given.tenant and given.is_tenant_implied):
             raise self._merge_error("tenants", _tenants(named), f'{_SPLIT}. To merge them, remove their key "tenant"')
         classes = {name for name, _ in named}
         if len(classes) > 1 and given.class_name in classes:
