@@ -200,7 +200,7 @@ class TestRefusalsBeforeTheFirstWrite:
         ],
     )
     def test_of_a_scope(self, filled, scope, error):
-        with pytest.raises(error, match="delete_missing"):
+        with pytest.raises(error, match="delete_missing (must be a filter such as|can't use Like)"):
             filled.sync(rows("new.md", 1), scope)
         assert filled.keys() == KEYS
 

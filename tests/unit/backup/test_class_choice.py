@@ -3,7 +3,9 @@
 import pytest
 
 import weaviate
+from tests.support.server_versions import VersionStandIn
 from tests.support.stand_ins import ScriptedLocalMode, answer, client_of
+from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import BackupFailedException, ServerTooOldError, UnexpectedStatusCodeException
 
 CALLS = ("create", "restore")
@@ -230,3 +232,87 @@ def test_a_restore_that_would_leave_an_alias_of_the_user_on_a_later_version_is_r
         restore(client)
     restore(client, overwrite_aliases=True, wait_for_completion=True)
     assert client.schema.get("Audits")["class"] == "AuditLog"
+
+
+def test_the_refusal_names_the_newest_version_in_the_backup_although_other_aliases_are_right(client):
+    for name in "Memo_v9", "Memo_v10":
+        client.schema.create_class({"class": name})
+    save(client)
+    for alias, name in ("Live", "Late"), ("Memo", "Memo_v11"):
+        client.schema.create_class({"class": name})
+        client.alias.create(alias, name)
+
+    with pytest.raises(ValueError, match=r"^Memo leads to Memo_v11 now.* has it as Memo_v10\."):
+        restore(client)
+
+
+def test_a_later_version_is_restored_beside_a_class_without_a_version(client):
+    client.schema.create_class({"class": "Memo_v2"})
+    client.alias.create("Kept", "Memo_v2")
+    save(client, include_classes="Memo_v2")
+    client.schema.create_class({"class": "Memo"})
+    client.schema.create_class({"class": "Other_v2"})
+    client.alias.update("Kept", "Other_v2")
+    client.alias.create("Live", "Memo")
+    client.schema.delete_class("Memo_v2")
+
+    assert restore(client) == ["Memo_v2"]
+
+
+def test_a_restore_from_another_location_fails_if_an_alias_of_the_user_stays_on_a_later_version(client, tmp_path):
+    client.alias.create("Audits", "AuditLog")
+    save(client, include_classes="AuditLog")
+    migrate(client, "int", name="Audits")
+
+    with pytest.raises(BackupFailedException, match=r"call alias\.update\('Audits', 'AuditLog'\)"):
+        restore(client, path=tmp_path, wait_for_completion=True)
+
+
+# Inactive tenants, which older servers leave out
+
+
+def with_inactive_tenants(client, name, tenants):
+    client.schema.create_class({"class": name, "multiTenancyConfig": {"enabled": True}})
+    client.schema.add_class_tenants(name, ["active", *(Tenant(each, TenantActivityStatus.COLD) for each in tenants)])
+
+
+def client_for(server, version):
+    server.script = VersionStandIn(version).answer
+    return weaviate.Client(":memory:", transport=server)
+
+
+@pytest.mark.parametrize("version", ["1.30.23", "1.32.0"])
+def test_a_backup_is_refused_if_one_of_its_classes_has_inactive_tenants(client, server, version):
+    with_inactive_tenants(client, "Mail", "abcdefghij")
+    with_inactive_tenants(client, "Note", "abcdefghijk")
+    with_inactive_tenants(client, "Task", "")
+    old = client_for(server, version)
+    mail, note = "a, b, c, d, e, f, g, h, i, j of Mail", "a, b, c, d, e, f, g, h, i, j and 1 more of Note"
+
+    choices = [({}, f"{mail}; {note}"), ({"include_classes": "Mail"}, mail), ({"exclude_classes": "Mail"}, note)]
+    for choice, tenants in choices:
+        with pytest.raises(ValueError, match=rf"it would lack the tenants {tenants}\. "):
+            save(old, **choice)
+
+    assert client.backup.get_all("filesystem") == []
+    assert save(old, exclude_classes=["Mail", "Note"]) == ["AuditLog", "Salary", "Task"]
+
+
+def test_a_backup_by_an_alias_is_refused_for_inactive_tenants_until_the_server_is_upgraded(client, server):
+    with_inactive_tenants(client, "Mail", "a")
+    client.alias.create("Post", "Mail")
+    old = client_for(server, "1.32.0")
+
+    with pytest.raises(ValueError, match="the tenants a of Mail"):
+        save(old, include_classes="Post")
+    server.script = VersionStandIn("1.39.0").answer
+
+    assert save(old, include_classes="Post") == ["Mail"]
+
+
+def test_the_check_of_tenants_looks_for_aliases_only_if_they_can_matter(client, server):
+    assert requests_of(server, save, client_for(server, "1.32.0"), include_classes="Salary") == [CLASSES, CREATE]
+
+    with_inactive_tenants(client, "Mail", "a")
+    create = client_for(server, "1.30.23").backup.create
+    assert requests_of(server, create, "tuesday", "filesystem", include_classes="Salary") == [CLASSES, CREATE]

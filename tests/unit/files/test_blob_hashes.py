@@ -177,6 +177,19 @@ def test_the_import_of_an_export_does_not_erase_the_hash_that_it_leaves_out(clie
     assert stored(client, "Photo") == {ONE: {"title": "old", "image": photo.image}}
 
 
+@pytest.mark.parametrize(("image", "is_export"), [(None, False), ("b3RoZXI=", True)])
+def test_an_import_erases_a_hash_on_purpose_or_with_another_blob(client, photo, tmp_path, image, is_export):
+    path = written([{"id": ONE, "title": "new", "image": image}], "jsonl", tmp_path)
+    if is_export:
+        (tmp_path / "rows.jsonl.schema.json").write_text(json.dumps({"classes": [DEFINITION]}))
+
+    client.batch.import_objects(path, Photo)
+
+    new = stored(client, "Photo")[ONE].get("image")
+    assert new != photo.image
+    assert bool(new) is is_export
+
+
 @pytest.mark.parametrize("is_import", [True, False])
 def test_the_null_of_a_database_dump_is_no_blob(client, photo, tmp_path, is_import):
     rows = [{"id": ONE, "width": 640, "image": BLOB}, {"id": TWO, "width": r"\N", "image": r"\N"}]

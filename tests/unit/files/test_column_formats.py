@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from tests.support.definitions import typed
+from tests.support.definitions import prop, typed
 from tests.support.stand_ins import answer, client_behind
 from tests.typing.typed_library import Author
 from tests.unit.files.inputs import IDS, update, written
@@ -83,12 +83,12 @@ def test_an_unclear_column_stops_the_import_and_names_the_cell_and_the_option(bo
     assert (result.failed, values(books)) == ([], list(stored.values()))
 
 
-@pytest.mark.parametrize("form", ["jsonl", "parquet", "xlsx"])
-def test_a_placeholder_stops_an_update_from_any_file(books, form):
+@pytest.mark.parametrize(("form", "place"), [("jsonl", ""), ("parquet", ""), ("xlsx", " in line 3")])
+def test_a_placeholder_stops_an_update_from_any_file(books, form, place):
     books.create(v="number")
     books.load([{"id": IDS[0], "v": 1}])
 
-    with pytest.raises(ValueError, match=r"null='<1'$"):
+    with pytest.raises(ValueError, match=rf"^v is '<1'{place}, which .*null='<1'$"):
         update(books, written([{"id": IDS[0], "v": "2"}, {"id": IDS[1], "v": "<1"}], form, books.folder))
 
     assert books.column("v") == [1]
@@ -276,6 +276,22 @@ def test_a_later_file_loses_nothing_to_a_detected_number_unless_asked(books, fir
         books.load(column(books, later))
 
     assert books.load(column(books, later), detect_types=True).stored == 1
+
+
+def test_a_later_file_may_have_the_same_currency_or_none(books):
+    books.load(column(books, "$3"))
+
+    books.load(column(books, "$2", "4", "\u22125"))
+
+    assert books.column("v") == [-5, 2, 3, 4]
+
+
+def test_a_number_that_the_user_has_declared_takes_leading_zeros(books):
+    books.client.schema.create_class({"class": "Book", "properties": [prop("v", "int", description="A code")]})
+
+    books.load(column(books, "007"))
+
+    assert values(books) == [7]
 
 
 def test_a_later_file_may_have_fractions(books):

@@ -110,6 +110,16 @@ def test_a_row_that_lacks_a_key_is_refused_although_other_rows_have_it(books):
         books.load([{"isbn": "b", "title": "Rays", "price": 1}, {"isbn": "a", "price": 6}], uuid="isbn")
 
 
+@pytest.mark.parametrize("first", [{"isbn": "b", "price": "many"}, {"isbn": None, "price": 1}, 7])
+def test_a_row_is_refused_also_after_one_that_is_invalid_or_has_no_key(books, first):
+    books.load([{"isbn": "a", "title": "Tides", "price": 5}], uuid="isbn")
+
+    with refused("title"):
+        books.load([first, {"isbn": "a", "price": 6}], uuid="isbn")
+
+    assert books.column("title") == ["Tides"]
+
+
 def test_the_option_columns_is_no_permission_to_erase(books):
     with refused("pages"):
         fill(books.client, vector=None).batch.import_objects(ROWS, "Book", columns=["title"])
@@ -150,6 +160,32 @@ def test_the_refusal_names_the_vector_that_the_rows_lack(client, kept, lost):
 
     with refused(f"the vector {lost}"):
         client.batch.import_objects(pd.DataFrame([ROWS[0] | {kept: [5, 6]}]), "Book")
+
+
+@pytest.mark.parametrize(
+    ("vector", "lost"),
+    [
+        ([5, 6], "the vector cover"),
+        ({"cover": [5, 6]}, "the vector default"),
+        ({}, "the vector cover, the vector default"),
+    ],
+)
+def test_the_refusal_names_the_vectors_that_the_argument_lacks(client, vector, lost):
+    fill(client, with_named_vectors("default", "cover"), {"default": [1, 2], "cover": [3, 4]})
+
+    with refused(lost):
+        client.batch.import_objects(ROWS[:1], "Book", vector=lambda _: vector)
+
+
+def test_the_unnamed_vector_stands_for_the_default_one_beside_a_named_one(client):
+    fill(client, with_named_vectors("default", "cover"), {"default": [1, 2], "cover": [3, 4]})
+
+    assert client.batch.import_objects([ROWS[0] | {"vector": [5, 6], "vectors.cover": [7, 8]}], "Book").stored == 1
+
+
+def test_an_empty_mapping_is_no_vector(client):
+    with refused("the vector"):
+        fill(client).batch.import_objects(ROWS[:1], "Book", vector=lambda _: {})
 
 
 def test_a_refusal_comes_before_the_model_is_paid(books):
@@ -253,6 +289,27 @@ def test_none_an_empty_cell_and_a_dropped_column_erase_on_purpose(books, rows, o
     assert first_book(books.client) == ({"title": "Tides"}, None)
 
 
+@pytest.mark.parametrize(
+    ("row", "options"),
+    [({"vectors.cover": None}, {}), ({}, {"rename": {"vectors.cover": None}})],
+)
+def test_a_named_vector_is_erased_on_purpose_too(client, row, options):
+    fill(client, with_named_vectors("plot", "cover"), {"plot": [1, 2], "cover": [3, 4]})
+
+    client.batch.import_objects([ROWS[0] | {"vectors.plot": [5, 6]} | row], "Book", **options)
+
+    assert client.data_object.get_by_id(uid(1), class_name="Book", with_vector=True)["vectors"] == {"plot": [5, 6]}
+
+
+def test_a_blank_text_and_an_empty_list_are_no_loss(books):
+    books.create(title="text", note="text", tags="text[]")
+    books.client.data_object.create({"note": " ", "tags": []}, "Book", uid(1))
+
+    books.load([{"id": uid(1), "title": "Tides"}])
+
+    assert first_book(books.client) == ({"title": "Tides"}, None)
+
+
 def test_a_client_that_accepts_erased_values_needs_no_second_consent(books):
     fill(books.client).with_options(accept=["erased-values"]).batch.import_objects([{"id": uid(1)}], "Book")
 
@@ -275,6 +332,20 @@ def test_the_last_row_of_a_key_wins_also_over_a_row_that_is_stored_by_then(books
 
     assert books.load(rows, uuid="isbn").stored == 1201
     assert set(books.column("title")) == {None, "Rays"}
+
+
+def test_an_object_that_is_deleted_during_the_check_is_no_obstacle(client, server):
+    def delete_before_reading(request, send):
+        if request.method == "GET" and request.target.startswith(f"/v1/objects/Book/{uid(1)}"):
+            server.local.server.answer("DELETE", f"/v1/objects/Book/{uid(1)}", None)
+        return disguised(send(request))
+
+    fill(client)
+    server.script = delete_before_reading
+
+    client.batch.import_objects([{"id": uid(1), "title": "Tides"}], "Book")
+
+    assert stored(client, "Book")[uid(1)] == {"title": "Tides"}
 
 
 def test_an_inactive_tenant_keeps_its_error(books):
@@ -353,6 +424,25 @@ def test_a_key_that_can_not_read_must_say_that_it_replaces(client, server, hidde
             writer.batch.import_objects(ROWS, "Book")
         assert writer.batch.import_objects(ROWS, "Book", if_exists="replace").stored == len(ROWS)
         assert writer.batch.import_objects([{"title": "Without a key"}], "Book").stored == 1
+
+
+def test_a_key_that_reads_no_single_object_must_say_that_it_replaces(client, server):
+    fill(client)
+    refuse_requests(server, lambda request: request.target.startswith("/v1/objects/"))
+
+    with pytest.raises(
+        ValueError, match=r"objects of Book that can't be read \(the key lacks the permission read_data"
+    ):
+        client.batch.import_objects(ROWS, "Book")
+
+
+def test_a_key_that_reads_no_class_may_accept_erased_values_and_import_a_dump(client, server):
+    fill(client)
+    refuse_requests(server, lambda request: request.target.startswith("/v1/schema"))
+
+    with server.client(query_api="graphql") as writer:
+        assert writer.with_options(accept=["erased-values"]).batch.import_objects(ROWS, "Book").stored == len(ROWS)
+        assert writer.batch.import_objects([{"uuid": uid(50), "title": "Tides"}], "Book").stored == 1
 
 
 @pytest.mark.parametrize("key", [None, "title"])

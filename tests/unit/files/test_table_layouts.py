@@ -91,6 +91,12 @@ def test_a_row_of_units_is_refused_with_the_options_that_skip_it(books, units, h
     assert stored(books) == ROWS
 
 
+@pytest.mark.parametrize(("line", "advice"), [("kg,EUR", "If it is the header, pass skip_lines=1. "), ("%,%", "")])
+def test_a_row_of_units_that_has_names_may_be_the_header(books, line, advice):
+    with pytest.raises(ValueError, match=rf"a row of units\. {advice}To store it"):
+        books.load(books.file("a.csv", f"qty,price\n{line}\n1,2\n3,4\n"))
+
+
 def test_a_row_of_units_is_stored_on_request(books):
     assert books.load(books.file("a.csv", "name,qty\n,kg\nTea,2\nRice,3\n"), skip_lines=0).stored == 3
 
@@ -115,6 +121,34 @@ def test_below_scattered_titles_the_line_with_the_most_names_is_suggested_as_the
         books.load(path)
 
 
+def test_without_a_fuller_line_of_names_the_first_value_without_a_name_shows_the_header(books):
+    with pytest.raises(ValueError, match=r"column 2 has no name in the header, but '1' in line 2\. If line 2 is the"):
+        books.load(books.file("a.csv", "name,,,unit\nTea,1,2,kg\n"))
+
+
+@pytest.mark.parametrize(
+    ("content", "options", "row"),
+    [
+        ("name,,color\nTea,,green\n", {}, {"name": "Tea", "color": "green"}),
+        ("name,\nTea,green\n", {"rename": {"column 2": "color"}}, {"name": "Tea", "color": "green"}),
+    ],
+)
+def test_a_column_without_a_name_is_empty_or_renamed(books, content, options, row):
+    books.load(books.file("a.csv", content), **options)
+
+    assert stored(books) == [row]
+
+
+def test_a_value_without_a_name_is_refused_with_the_option_that_names_it(books):
+    with pytest.raises(ValueError, match=r"but '7' in line 2\. Name the column: rename=\{'column 2': 'name'\}$"):
+        books.load(books.file("a.csv", "title,,color\nTea,7,green\n"))
+
+
+@pytest.mark.parametrize(("content", "count"), [("color,taste\n", 0), ("_additional.distance\n1\n", 1)])
+def test_a_file_without_rows_or_properties_needs_no_confirmation(stock, content, count):
+    assert stock.load(stock.file("a.csv", content)).stored == count
+
+
 def test_a_header_that_names_no_property_needs_to_be_confirmed(stock):
     path = stock.file("a.csv", "color,taste\ngreen,mild\n")
     with pytest.raises(ValueError, match=r"line 1 has color, taste, and names no property of Book.*skip_lines=0$"):
@@ -130,7 +164,10 @@ def test_a_header_that_names_no_property_needs_to_be_confirmed(stock):
     [
         ("name,color\nTea,green\n", {}, {"name": "Tea", "color": "green"}),
         (f"id,color\n{IDS[0]},green\n", {}, {"color": "green"}),
+        (f"uuid,color\n{IDS[0]},green\n", {}, {"uuid": IDS[0], "color": "green"}),
+        ('vector,color\n"[1, 2]",green\n', {}, {"color": "green"}),
         ("Product\nTea\n", {"rename": {"Product": "name"}}, {"name": "Tea"}),
+        ("Product\nTea\n", {"rename": {"Product": "label"}}, {"label": "Tea"}),
     ],
 )
 def test_a_property_a_key_or_an_option_confirms_a_header(stock, content, options, row):

@@ -86,6 +86,51 @@ def test_an_update_from_a_file_that_an_import_would_refuse_stops_before_its_firs
     assert shop.column("price") == [None]
 
 
+def test_an_unclear_number_stops_an_import_of_dicts_and_fails_only_its_row_in_an_update(shop):
+    rows = [{"id": A, "price": "950"}, {"id": IDS[1], "price": "1,250"}]
+
+    with pytest.raises(ValueError, match=r"price is 1,250: .*Give the decimal mark of the rows"):
+        shop.load(rows)
+    assert shop.column("price") == [None]
+
+    with pytest.warns(UserWarning, match="1 of 2 objects were not updated"):
+        update(shop, rows, upsert=True)
+    assert shop.column("price") == [950]
+
+
+@pytest.mark.parametrize(
+    ("content", "mark"), [("price\tstock\n1,250\t2\n", "."), ("price;stock\n2;1,250\n", ",")], ids=["tab", "semicolon"]
+)
+def test_the_refusal_suggests_the_mark_that_fits_the_separator(shop, content, mark):
+    with pytest.raises(ValueError, match=f"is the , a decimal mark.*decimal='[{mark}]'$"):
+        shop.load(shop.file("a.csv", content))
+
+
+@pytest.mark.parametrize(
+    ("content", "stored"),
+    [
+        ("size,cost\n2.5,1.200\n", [1.2]),
+        ("size;cost\n2.5;1.200\n", ["1.200"]),
+        ("size;cost\n2,4;1,200\n3,5;3,500\n", [1.2, 3.5]),
+        ("size;cost\n2,50;1.200\n3,75;3,50 €\n", ["1.200", "3,50 €"]),
+    ],
+)
+def test_a_new_column_is_a_number_only_if_another_one_proves_its_mark(books, content, stored):
+    books.load(books.file("a.csv", content))
+
+    assert books.column("cost") == stored
+
+
+def test_each_integer_that_may_be_a_thousand_times_more_gets_a_note(books, caplog):
+    books.create(price="number", stock="int", sold="int")
+
+    books.load(books.file("a.csv", "price,stock,sold\n2.5,12.000,3.000\n"))
+
+    assert (books.column("stock"), books.column("sold")) == ([12], [3])
+    assert "stock is 12.000 in line 2, which is read as 12. If it is a thousand times that" in caplog.text
+    assert "sold is 3.000 in line 2" in caplog.text
+
+
 def test_a_column_with_both_marks_has_points(shop):
     with pytest.warns(UserWarning, match="1 of 3 objects were not updated.*12,5"):
         update(shop, [{"id": A, "price": price} for price in ("2.5", "12,5", "1.250")])

@@ -96,8 +96,9 @@ def test_a_merged_number_fills_a_text_property(books):
     assert books.column("order") == ["7", "7"]
 
 
-def test_rows_that_share_a_merged_key_do_not_replace_each_other(books):
-    result = load(books, merged([["order", "name"], ["A1", "Tea"], [None, "Rice"]], "A2:A3"), uuid="order")
+@pytest.mark.parametrize("key", ["A1", 7])
+def test_rows_that_share_a_merged_key_do_not_replace_each_other(books, key):
+    result = load(books, merged([["order", "name"], [key, "Tea"], [None, "Rice"]], "A2:A3"), uuid="order")
 
     assert (books.column("name"), [item.line for item in result.failed]) == (["Tea"], [3])
 

@@ -8,18 +8,22 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 import weaviate
-from tests.support.definitions import ONE, TWO, typed
+from tests.support.cluster import CLASS, ClusterNode
+from tests.support.definitions import ONE, TWO, prop, typed
 from tests.support.migrations import BEFORE_REFILL, Crash
-from tests.support.stand_ins import ScriptedLocalMode, answer
+from tests.support.server_versions import VersionStandIn
+from tests.support.stand_ins import URL, ScriptedLocalMode, answer, disguised
 from tests.support.tools import generated_module
 from weaviate import Tenant, TenantActivityStatus
-from weaviate.exceptions import MigrationError
+from weaviate.exceptions import MigrationError, WeaviateBaseError
 
 DAY = 86_400
 TIMESTAMPS = {"invertedIndexConfig": {"indexTimestamps": True}}
 TENANTS = {"multiTenancyConfig": {"enabled": True}}
 BY_CREATION = {"objectTtlConfig": {"enabled": True, "deleteOn": "_creationTimeUnix", "defaultTtl": DAY}}
 RETYPED = {"properties": typed(units="number")}
+SKIP = {"vectorIndexConfig": {"skip": True}}
+FORBIDDEN = answer(403, {"error": [{"message": "forbidden"}]})
 
 
 def code(**settings):
@@ -62,6 +66,11 @@ class Shop(ScriptedLocalMode):
         self.fill(name)
         return self.client
 
+    def let_list_tenants(self, pattern):
+        permission = {"action": "read_tenants", "tenants": {"collection": "Order", "tenant": pattern}}
+        own_info = {"username": "app", "roles": [{"name": "app", "permissions": [permission]}]}
+        self.refusals = {"/users/own-info": answer(200, own_info), "/authz/roles": answer(403, {})}
+
     def contents(self):
         schema = self.client.schema.get()
         return schema, [
@@ -86,7 +95,7 @@ HARMS = [
     ({}, code(textAnalyzer={"asciiFold": True}), "filters"),
     ({}, code(indexSearchable=False), "filters"),
     ({}, {"properties": typed(units="text")}, "filters"),
-    ({}, {"vectorIndexConfig": {"skip": True}}, "filters"),
+    ({}, SKIP, "filters"),
     (TIMESTAMPS, RETYPED, "times"),
     ({}, TIMESTAMPS, "times"),
     (BY_CREATION, RETYPED, "ttl"),
@@ -177,8 +186,10 @@ def test_a_word_covers_only_its_class(shop):
     assert shop.contents() == before
 
 
-@pytest.mark.parametrize("accept", ["times", "ttl", "order.times", iter(["Order.times"])])
+@pytest.mark.parametrize("accept", ["times", "ttl", "order.times", ["Order.times"]])
 def test_one_wanted_class_needs_no_name_and_ttl_covers_the_times(shop, accept):
+    accept = accept if isinstance(accept, str) else iter(accept)
+
     assert shop.with_orders(**TIMESTAMPS).schema.apply({"class": "Order", **RETYPED}, accept=accept)
 
 
@@ -212,7 +223,264 @@ def test_the_plan_names_values_that_can_not_be_converted_beside_a_harm(shop):
     assert words_to_paste(plan) == ["Order.times"]
 
 
+def test_the_plan_keeps_its_other_effects_and_says_what_the_accepted_harms_do(shop):
+    wanted = {"class": "Order", **code(tokenization="word", textAnalyzer={"asciiFold": True})}
+    client = shop.with_orders(**BY_CREATION)
+
+    (refused,), (accepted,) = (client.schema.diff(wanted, accept=words).classes for words in ([], ["filters", "ttl"]))
+
+    harm = (
+        "filters and deletes compare code by its tokens (word), and can match other objects; "
+        "filters and deletes ignore the accents in code, and can match more objects"
+    )
+    assert refused.obstacles[0] == f"{harm} (Order.filters)"
+    assert refused.obstacles[1].startswith("the time to live (TTL) counts from _creationTimeUnix, which a copy sets")
+    assert refused.effects
+    assert accepted.effects == (
+        *refused.effects,
+        f"After the change, {harm}.",
+        "The time to live (TTL) of each object starts again.",
+    )
+
+
+@pytest.mark.parametrize(
+    ("settings", "change", "options", "words"),
+    [
+        ({}, {"properties": typed(units="text")}, {"drop": ["Order.code"]}, ["filters"]),
+        (
+            {},
+            {"properties": [prop("sku", "text", tokenization="word")]},
+            {"rename": {"Order.code": "sku"}},
+            ["filters"],
+        ),
+        (code(tokenization="word"), RETYPED, {}, []),
+        (code(textAnalyzer={"asciiFold": True}), {"description": "new"}, {}, []),
+        (code(indexSearchable=False), {"description": "new"}, {}, []),
+        (code(tokenization="field", indexSearchable=False), code(tokenization="word", indexFilterable=False), {}, []),
+        (SKIP, {"description": "new"}, {}, []),
+        ({}, {"vectorizer": "text2vec-openai"}, {"keep_old": True}, []),
+    ],
+)
+def test_only_what_changes_for_stored_objects_needs_consent(shop, settings, change, options, words):
+    plan = shop.with_orders(**settings).schema.diff({"class": "Order", **change}, **options)
+
+    assert plan.classes[0].unaccepted == tuple(f"Order.{word}" for word in words)
+
+
+def test_consent_to_an_expiry_adds_no_effect(shop):
+    client, wanted = shop.with_orders(), {"class": "Order", **by_date(30)}
+
+    assert (
+        client.schema.diff(wanted, accept="expire").classes[0].effects == client.schema.diff(wanted).classes[0].effects
+    )
+
+
+def test_a_number_that_becomes_a_text_is_split_into_words(shop):
+    (obstacle,) = shop.with_orders().schema.diff({"class": "Order", "properties": typed(units="text")}).obstacles
+
+    assert "compare units by its tokens (word)" in obstacle
+
+
+def test_a_backup_saves_the_vectors_that_a_vectorizer_replaces(shop, tmp_path):
+    wanted = {"class": "Order", "vectorizer": "text2vec-openai"}
+
+    assert shop.with_orders().schema.apply(wanted, backup=tmp_path / "orders.jsonl")
+
+
+# Named vectors
+
+
+def vectors(**skips):
+    own = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+    return {"vectorConfig": {name: own | {"vectorIndexConfig": {"skip": skip}} for name, skip in skips.items()}}
+
+
+@pytest.fixture
+def named(shop):
+    """A client whose class has two named vectors, and an object."""
+    shop.client.schema.create_class({"class": "Order", **vectors(cover=False, plot=False)})
+    shop.client.data_object.create({}, "Order", vector={"cover": [1, 2], "plot": [3, 4]})
+    return shop.client
+
+
+def test_a_stored_vector_needs_consent_to_lose_its_index_under_any_name_and_a_new_one_does_not(named):
+    renamed = named.schema.diff({"class": "Order", **vectors(story=True)}, rename={"Order.plot": "story"})
+    added = named.schema.diff({"class": "Order", **vectors(story=True)})
+
+    assert renamed.obstacles == ("Order: searches can't use the vector story, which has no index (Order.filters)",)
+    assert not added.obstacles
+
+
+def test_a_vector_that_is_computed_anew_needs_consent_to_lose_its_index(named):
+    computed = {"vectorizer": {"text2vec-openai": {}}, **SKIP}
+
+    plan = named.schema.diff({"class": "Order", "vectorConfig": {"plot": computed}}, accept="vectors")
+
+    assert words_to_paste(plan) == ["Order.filters", "Order.vectors"]
+
+
+def test_the_refusal_names_each_vector_that_a_vectorizer_replaces(named):
+    computed = dict.fromkeys(["cover", "plot"], {"vectorizer": {"text2vec-openai": {}}})
+
+    (obstacle,) = named.schema.diff({"class": "Order", "vectorConfig": computed}).obstacles
+
+    assert "the values that you stored in the vector cover and the vector plot are discarded" in obstacle
+
+
+def test_update_config_changes_skip_of_no_stored_vector(named):
+    before = named.schema.get()
+
+    with pytest.raises(
+        ValueError, match=r'^Order was not changed.* the vector plot .*, and accept=\["Order.filters"]$'
+    ):
+        named.schema.update_config("Order", vectors(plot=True))
+
+    assert named.schema.get() == before
+
+
+def test_update_config_adds_a_vector_without_an_index(named):
+    named.schema.update_config("Order", vectors(story=True))
+
+    assert named.schema.get("Order")["vectorConfig"]["story"]["vectorIndexConfig"]["skip"]
+
+
+def test_update_config_gives_no_index_to_stored_objects(shop):
+    client = shop.with_orders(**SKIP)
+
+    with pytest.raises(ValueError, match=r"which copies the class$"):
+        client.schema.update_config("Order", {"vectorIndexConfig": {"skip": False}})
+
+
+# Nested texts
+
+
+def details(tokenization, name="code", **more):
+    nested = [*typed(note="text", size="int"), prop(name, "text", tokenization=tokenization, **more)]
+    return {"class": "Part", "properties": [prop("details", "object", nestedProperties=nested)]}
+
+
+class Parts(ScriptedLocalMode):
+    """A server of `version` with one part. `nested_filters` is its response to a filter on `details.code`."""
+
+    def __init__(self, nested_filters=None, version="1.38.0"):
+        self.nested_filters, self.release = nested_filters, VersionStandIn(version)
+        super().__init__()
+        config = weaviate.Config(query_api="graphql")
+        self.client = weaviate.Client(URL, transport=self, additional_config=config).with_options(retry=False)
+        self.client.schema.create_class(details("field"))
+        self.client.data_object.create({"details": {"code": "A-1"}}, "Part")
+
+    def script(self, request, send):
+        is_nested = request.target == "/v1/graphql" and b"details.code" in request.content
+        return (is_nested and self.nested_filters) or self.release.answer(request, send)
+
+
+COUNTED = answer(200, {"data": {"Aggregate": {"Part": [{"meta": {"count": 0}}]}}})
+
+
+@pytest.mark.parametrize(
+    ("response", "version", "words"),
+    [
+        (COUNTED, "1.38.0", ("Part.filters",)),
+        (FORBIDDEN, "1.38.0", ("Part.filters",)),
+        (None, "1.38.0", ()),
+        (FORBIDDEN, "1.37.14", ()),
+    ],
+    ids=["has them", "does not say", "lacks them", "too old"],
+)
+def test_a_nested_tokenization_needs_consent_if_the_server_may_have_nested_filters(response, version, words):
+    assert Parts(response, version).client.schema.diff(details("word")).classes[0].unaccepted == words
+
+
+def test_the_refusal_names_each_change_of_a_text_and_of_a_renamed_nested_text():
+    client = Parts(COUNTED).client
+    client.schema.property.create("Part", prop("title", "text", tokenization="field"))
+    wanted = details("word", "sku", textAnalyzer={"asciiFold": True})
+    del wanted["properties"][0]["nestedProperties"][0]
+    wanted["properties"].append(prop("title", "text", tokenization="word"))
+
+    plan = client.schema.diff(wanted, rename={"Part.details.code": "sku"}, drop=["Part.details.note"])
+
+    assert plan.classes[0].obstacles == (
+        "filters and deletes compare title by its tokens (word), and can match other objects; "
+        "filters and deletes compare details.code by its tokens (word), and can match other objects; "
+        "filters and deletes ignore the accents in details.code, and can match more objects (Part.filters)",
+    )
+
+
+def test_a_nested_text_that_becomes_a_number_needs_no_consent():
+    wanted = {"class": "Part", "properties": [prop("details", "object", nestedProperties=typed(code="int"))]}
+
+    assert Parts(COUNTED).client.schema.diff(wanted).classes[0].unaccepted == ()
+
+
+def test_an_outage_is_no_reason_to_ask_for_consent_to_a_nested_tokenization():
+    with pytest.raises(WeaviateBaseError, match="503"):
+        Parts(answer(503)).client.schema.diff(details("word"))
+
+
 # Classes that only look empty
+
+
+@pytest.mark.parametrize("change", [SKIP, by_date(30)])
+def test_each_active_tenant_is_read(shop, change):
+    client = shop.client
+    for name in "Empty", "Order":
+        client.schema.create_class(order(name, **TENANTS))
+        client.schema.add_class_tenants(name, ["ada", "bob"])
+    shop.fill(tenant="bob")
+    shop.refusals = {"/v1/graphql": FORBIDDEN, "grpc": FORBIDDEN}
+
+    client.schema.update_config("Empty", change)
+    with pytest.raises(ValueError, match="Order was not changed"):
+        client.schema.update_config("Order", change)
+
+
+@pytest.mark.parametrize(("change", "word"), [(by_date(30), "expire"), (code(tokenization="word"), "filters")])
+def test_a_count_of_objects_wins_over_an_empty_list(shop, change, word):
+    client = shop.with_orders()
+    shop.refusals = {"GET /v1/objects?": answer(200, {"objects": []})}
+
+    assert words_to_paste(client.schema.diff({"class": "Order", **change})) == [f"Order.{word}"]
+
+
+def test_a_change_without_a_harm_lists_no_objects(shop):
+    client = shop.with_orders()
+    shop.requests.clear()
+
+    assert client.schema.diff({"class": "Order", "description": "new"})
+
+    assert not [request for request in shop.requests if request.target.startswith("/v1/objects")]
+
+
+@pytest.mark.parametrize(("settings", "tenants"), [({}, "ada"), (TENANTS, "*")])
+def test_a_key_that_sees_all_of_an_empty_class_needs_no_consent(shop, settings, tenants):
+    shop.client.schema.create_class(order(**settings))
+    shop.let_list_tenants(tenants)
+
+    shop.client.schema.update_config("Order", SKIP)
+
+    assert shop.client.schema.get("Order")["vectorIndexConfig"]["skip"]
+
+
+class RealNode(ClusterNode):
+    """A node that the client does not take for local mode, where it checks no shards."""
+
+    def script(self, request, send):
+        return disguised(super().script(request, send))
+
+
+def test_a_shard_that_is_away_may_have_objects():
+    node = RealNode(production_schema=True)
+    node.own.ask("POST", "/schema", order(CLASS, shardingConfig={"desiredCount": 3}))
+    node.own.put(ONE, {"code": "A-1"}, [1, 2])
+    node.lose_shard([ONE], refusals=100)
+    client = weaviate.Client(URL, transport=node).with_options(retry=False)
+
+    with pytest.raises(WeaviateBaseError, match="shard"):
+        client.schema.update_config(CLASS, SKIP)
+
+    assert not client.schema.get(CLASS)["vectorIndexConfig"]["skip"]
 
 
 def test_an_inactive_tenant_may_have_objects_and_stays_inactive(shop):
@@ -230,17 +498,17 @@ def test_an_inactive_tenant_may_have_objects_and_stays_inactive(shop):
 
 def test_a_tenant_that_the_key_may_not_list_may_have_objects(shop):
     shop.client.schema.create_class(order(**TENANTS))
-    permission = {"action": "read_tenants", "tenants": {"collection": "*", "tenant": "ada"}}
-    own_info = {"username": "app", "roles": [{"name": "app", "permissions": [permission]}]}
-    shop.refusals = {"/users/own-info": answer(200, own_info), "/authz/roles": answer(403, {})}
+    shop.let_list_tenants("ada")
 
     assert words_to_paste(shop.client.schema.diff({"class": "Order", **by_date(30)})) == ["Order.expire"]
+    for change in SKIP, by_date(30):
+        with pytest.raises(ValueError, match="Order was not changed"):
+            shop.client.schema.update_config("Order", change)
 
 
 def test_a_class_that_the_key_may_not_read_may_have_objects(shop):
     client = shop.with_orders()
-    forbidden = answer(403, {"error": [{"message": "forbidden"}]})
-    shop.refusals = dict.fromkeys(["graphql", "grpc", "/objects"], forbidden)
+    shop.refusals = dict.fromkeys(["graphql", "grpc", "/objects"], FORBIDDEN)
 
     assert words_to_paste(client.schema.diff({"class": "Order", **by_date(30)})) == ["Order.expire"]
 

@@ -302,7 +302,7 @@ class DecimalMarks:
         # An update from Python objects does not raise. Its callers expect the unreadable rows in `failed`, and the
         # other rows to be updated.
         elif self._layout.is_file or not self._reports_all:
-            is_comma_likely = self._suggests_commas or "," in column.marks or (column.is_int and "." in cell)
+            is_comma_likely = self._suggests_commas or "," in column.marks or column.is_int
             raise FileError(
                 f"{column.name} is {quoted}: is the {cell[-4]} a decimal mark, or is this more than thousand? "
                 f"Give the decimal mark of the {'file' if self._layout.is_file else 'rows'}",

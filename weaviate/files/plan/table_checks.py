@@ -82,11 +82,7 @@ def _check_names(plan: ImportPlan, header: Header, properties: Mapping[str, str 
 
 def _refuse_unnamed(plan: ImportPlan, header: Header) -> None:
     """Raise `FileError` if a column has values but no name in the header."""
-    unnamed = [
-        name
-        for name in plan.property_targets()
-        if is_unnamed(name) and plan.columns[name].cells and not plan.names.is_renamed(name)
-    ]
+    unnamed = [name for name in plan.property_targets() if is_unnamed(name) and not plan.names.is_renamed(name)]
     if not unnamed:
         return
     name = unnamed[0]
