@@ -91,8 +91,8 @@ class Feature:
 
 def store(client: weaviate.Client, name: str, rows: Sequence[dict[str, Any]], **options: Any) -> None:
     """Write whole objects. Their uuids come from their numbers, unless the options have `uuid`."""
-    options = {"uuid": lambda row: uuid_of(row["number"]), "vector": vectors_of(rows)} | options
-    client.batch.import_objects(rows, name, if_exists="replace", progress=False, **options)
+    defaults: dict[str, Any] = {"uuid": lambda row: uuid_of(row["number"]), "vector": vectors_of(rows)}
+    client.batch.import_objects(rows, name, if_exists="replace", progress=False, **(defaults | options))
 
 
 def store_menus(client: weaviate.Client, name: str, menus: int, dishes: int) -> None:

@@ -232,9 +232,8 @@ class DictWorks(Works):
     def rows_in(self, answer: Any) -> Sequence[Any]:
         """Return the results of a query."""
         (by_class,) = answer["data"].values()
-        rows: list[Any]
         (rows,) = by_class.values()
-        return rows
+        return list(rows)
 
     def shelves(self, count: int) -> Any:
         """Return the schema of the first classes of the second server."""
