@@ -312,7 +312,7 @@ def test_what_is_not_obvious_is_said(command: Command, library: Path, tmp_path: 
 
     first, second, summary = done.err.splitlines()
     assert first.startswith("id has no uuids: they are derived from its values, which are stored as sourceId.")
-    assert second.startswith("Article has no property wordCont (did you mean wordCount?).")
+    assert second.startswith("Article has no property wordCont (did you mean 'wordCount'?).")
     assert second.endswith("wordCont number")
     assert summary.startswith("imported 1 object in ")
 

@@ -28,7 +28,7 @@ def test_a_misspelled_name_is_reported_once_from_every_source(books, form, caplo
     update(books, written([{"id": A, "staus": "archived"}] * 2, form, books.folder))
 
     assert caplog.text.count("Book has no property") == 1
-    assert "staus (did you mean status?)" in caplog.text
+    assert "staus (did you mean 'status'?)" in caplog.text
 
 
 def test_the_changes_for_a_filter_are_reported_also_in_a_dry_run(books, caplog):
@@ -36,7 +36,7 @@ def test_the_changes_for_a_filter_are_reported_also_in_a_dry_run(books, caplog):
 
     update(books, {"staus": "archived"}, all_objects=True, dry_run=True)
 
-    assert "Book has no property staus (did you mean status?)" in caplog.text
+    assert "Book has no property staus (did you mean 'status'?)" in caplog.text
 
 
 def test_a_nested_name_a_later_row_and_a_new_key_are_reported(books, caplog):

@@ -271,7 +271,7 @@ def test_new_properties_are_logged_with_similar_ones(stored, caplog):
     stored("a.csv", "title,isSolt\nWaves,true\n")
 
     assert (
-        "Book has no property isSolt (did you mean isSold?). Data types of new properties: isSolt boolean"
+        "Book has no property isSolt (did you mean 'isSold'?). Data types of new properties: isSolt boolean"
         in caplog.text
     )
 

@@ -172,12 +172,12 @@ class NumberSpellings:
         spellings = (fractions | dict(zip(whole, types, strict=True)) for types in combinations)
         for spelling in (*self._seen, *spellings):
             if uuid in self._uuids(_respelled(content, spelling)):
-                return fractions | {name: spelling.get(name, _kind(content[name])) for name in whole}
+                return fractions | {name: spelling.get(name, type(content[name])) for name in whole}
         return None
 
     def uuids(self, content: JsonObject) -> list[str]:
         """Return the uuids of the other spellings of a row's content. For most rows, the list is empty."""
-        whole: Spelling = {name: _kind(value) for name, value in content.items() if _is_whole(value)}
+        whole: Spelling = {name: type(value) for name, value in content.items() if _is_whole(value)}
         uuids: list[str] = []
         tried: list[Spelling] = [whole]
         for spelling in self._spellings(whole):
@@ -202,10 +202,6 @@ def _is_whole(value: object) -> bool:
     if type(value) is int:
         return abs(value) <= LARGEST_INT
     return type(value) is float and value.is_integer() and abs(value) <= LARGEST_INT
-
-
-def _kind(number: float) -> type[int | float]:
-    return type(number)
 
 
 def _respelled(content: JsonObject, spelling: Spelling) -> JsonObject:

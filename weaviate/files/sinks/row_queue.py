@@ -88,16 +88,14 @@ class RowQueue:
         engine: Engine,
         on_failure: Callable[[FailedItem], None] | None,
         count_failures: Callable[[list[tuple[str, str | None, str]]], None],
-        definition_of: Callable[[str], JsonObject | None],
     ) -> None:
         self._engine = engine
         self._count_failures = count_failures
-        self._definition_of = definition_of
         self._on_failure = on_failure
         self.failed: list[FailedItem] = []
         self.accepted = 0
         """The number of rows that the server stored in finished rounds, including rows that were replaced later."""
-        self._definitions: dict[str, JsonObject] = {}  # of the classes whose references may be added later
+        self._definitions: dict[str, JsonObject] = {}
         self._start_round()
 
     def _start_round(self) -> None:
@@ -139,9 +137,9 @@ class RowQueue:
                     sent.mark_stored(writes.entries[position][1], tenant, None)
             return
         self._record_source_positions(writes)
+        self._definitions[writes.request.class_name] = writes.definition or {}
         if writes.deferrable is not None:
             self._engine.queue.deferrable[writes.request.class_name] = writes.deferrable
-            self._definitions[writes.request.class_name] = writes.definition or {}
         self._encode(writes, refuse)
 
     def _encode(self, writes: Writes, refuse: Callable[[int, Exception], FailedItem]) -> None:
@@ -328,7 +326,7 @@ class RowQueue:
             return replace(item, reason=with_advice(item.reason))
         if not is_about_vector_names(item.reason):
             return item
-        names = describe_vectors(self._definition_of(item.class_name))
+        names = describe_vectors(self._definitions.get(item.class_name))
         return replace(item, reason=f"{with_advice(item.reason)}. {names}".rstrip(". "))
 
     def _lost_references(self, row: LinkedRow, failure: FailedItem | None) -> FailedItem | None:
