@@ -229,24 +229,21 @@ def test_a_server_that_stays_unavailable_ends_the_update_and_no_row_is_lost(clie
 
 @pytest.mark.parametrize("value", ["many", "", "NA"])
 @pytest.mark.parametrize("name", ["wordCount", "WordCount", "cites"])
-def test_a_value_that_cannot_be_converted_fails_each_match(client, name, value):
+def test_a_value_that_cannot_be_converted_is_refused_before_any_patch(client, server, name, value):
     client.schema.property.create("Article", {"name": "cites", "dataType": ["Article"]})
 
-    with pytest.warns(UserWarning, match="2 of 2 objects were not updated"):
-        result = client.batch.update_objects(
-            "Article", {"title": "new", name: value}, all_objects=True, raise_on_error=False
-        )
+    with pytest.raises(ValueError, match=f"{name}|uuid"):
+        client.batch.update_objects("Article", {"title": "new", name: value}, all_objects=True)
 
-    assert [(each.uuid, each.status) for each in result.failed] == [(A, 422), (B, 422)]
-    assert values(client) == ["a", "b"]
+    assert not server.patches
 
 
 @pytest.mark.parametrize("changes", [{"id": A}, {"_id": "a"}, {"_additional": {"id": A}}, {"2nd": 1}])
-def test_a_key_that_can_be_no_property_fails_each_match(client, changes):
-    with pytest.warns(UserWarning, match="2 of 2 objects were not updated"):
-        client.batch.update_objects("Article", changes | {"title": "new"}, all_objects=True, raise_on_error=False)
+def test_a_key_that_can_be_no_property_is_refused_before_any_patch(client, server, changes):
+    with pytest.raises(ValueError, match=next(iter(changes))):
+        client.batch.update_objects("Article", changes | {"title": "new"}, all_objects=True)
 
-    assert values(client) == ["a", "b"]
+    assert not server.patches
 
 
 def test_a_wrong_vector_does_not_become_a_property(client, server):
@@ -263,8 +260,8 @@ def test_a_wrong_vector_does_not_become_a_property(client, server):
 def test_a_value_that_cannot_be_converted_adds_no_property(client, changes, options):
     before = client.schema.get("Article")
 
-    with pytest.warns(UserWarning, match="2 of 2 objects were not updated.*wordCount"):
-        client.batch.update_objects("Article", changes, all_objects=True, raise_on_error=False, **options)
+    with pytest.raises(ValueError, match="is 'many', expected"):
+        client.batch.update_objects("Article", changes, all_objects=True, **options)
 
     assert client.schema.get("Article") == before
 
@@ -274,7 +271,7 @@ def test_a_value_that_no_match_takes_ends_the_update(client, server):
     client.batch.import_objects([{"title": "old"}] * 1200, "Article")
 
     with pytest.raises(UnexpectedStatusCodeException, match="wordCount"):
-        client.batch.update_objects("Article", {"wordCount": "many"}, all_objects=True)
+        client.batch.update_objects("Article", {"wordCount": 1.5}, all_objects=True)
 
     assert 1000 <= len(server.patches) < 1200
 

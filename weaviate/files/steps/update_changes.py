@@ -14,7 +14,6 @@ Rows are read as in an import, with these differences:
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import (
@@ -42,7 +41,6 @@ from weaviate.files.import_report import ROW_ERRORS, Note
 from weaviate.files.options.given_vectors import text_column
 from weaviate.files.rows import detached
 from weaviate.files.sinks.patches import Change
-from weaviate.files.values.cell_formats import UnclearNumberError
 from weaviate.files.values.column_names import ALL_NAMED, EXTRA_COLUMN
 from weaviate.files.values.conversions import named_vectors
 from weaviate.types import is_list_or_tuple, is_mapping
@@ -97,25 +95,16 @@ class Changes:
     def for_matches(self, read: ReadPart) -> Change:
         """Return the change that all matches of a filter share. `read` has the new values as its only row.
 
-        A value that can't be converted to its property's type is sent unchanged, because existing programs expect the
-        server's error for it in `result.failed`. A note says why it can't be converted. An ambiguous number raises
-        instead, because the server's error would not name the option `decimal`.
+        Raises for a value that no match would get, such as "" for a number.
         """
-        (row,) = read.part.rows
-        if isinstance(row, Exception):
-            raise row
-        reader = read.destination.reader
-        as_given = [name for name, value in row.items() if value is not None and not reader.converts(name, value)]
-        if as_given:
-            if isinstance(error := read.entries[0][0], ValueError):
-                if isinstance(error, UnclearNumberError):
-                    raise error
-                self._job.say(Note(str(error)))
-            ((values, uuid, vector),) = reader.read(replace(read.part, rows=[omit(row, *as_given)]))
-            if not isinstance(values, Exception):
-                values |= {reader.properties.get(name) or name: row[name] for name in as_given}
-                read = replace(read, entries=[(values, uuid, vector)])
         (change,) = self.of_part(read)
+        if change.error:
+            raise change.error
+        reader, names = read.destination.reader, read.destination.plan.names
+        others = {EXTRA_COLUMN, *reader.vector_columns.values()}
+        for name, value in omit(read.part.rows[0], *others).items():
+            if not (value is None or names.is_excluded(name) or reader.properties.get(name) in read.entries[0][0]):
+                raise ValueError(f"no property takes {value!r:.80} as {name}: correct it, or give None to remove one")
         return change
 
     def _of_row(self, read: ReadPart, position: int, item: Any) -> Change:
