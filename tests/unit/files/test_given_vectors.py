@@ -270,3 +270,23 @@ def test_unknown_options_without_vectors_get_no_advice_on_vectors(books, option)
 def test_rows_with_repeated_labels_are_not_advised_to_pair_by_index(books):
     with pytest.raises(ValueError, match="Check their order"):
         books.load(FRAME.set_axis([0, 1, 0]), vector=SERIES.set_axis([1, 0, 2]))
+
+
+@pytest.mark.parametrize("form", ["dicts", "generator", "pandas", "polars", "parquet", "jsonl"])
+@pytest.mark.parametrize("options", [{}, {"vector": "vector"}])
+def test_numbers_as_strings_are_a_vector(books, form, options):
+    rows = [{"title": "Tides", "vector": ["0.5", "-1.250"]}, {"title": "Eels", "vector": ["2", "sea"]}]
+
+    result = books.load(written(rows, form, books.folder), **options)
+
+    assert list(books.contents().values()) == [({"title": "Tides"}, [0.5, -1.25])]
+    assert (books.types(), len(result.failed)) == ({"title": "text"}, 1)
+
+
+@pytest.mark.parametrize(
+    ("value", "options"), [(["tick", "7"], {}), (["0.5", "2"], {"rename": {"vector": "vector"}})], ids=str
+)
+def test_words_and_renamed_numbers_in_a_column_vector_stay_a_property(books, value, options):
+    books.load([{"vector": value}], **options)
+
+    assert list(books.contents().values()) == [({"vector": value}, None)]

@@ -11,6 +11,7 @@ from weaviate._core.uuids import is_uuid
 from weaviate.data.computed_fields import takes_computed
 from weaviate.files.options.import_request import lacks_kept_id
 from weaviate.files.plan.import_plan import ASSIGNED, MIXED, ImportPlan, Target
+from weaviate.files.values.cell_formats import has_numbers_as_strings
 from weaviate.files.values.column_names import ALL_NAMED, KEPT_ID, UUID_COLUMN, UUID_NAMES, is_pandas_index, is_unnamed
 from weaviate.files.values.conversions import DATABASE_NULL, TEXT_TYPES, VECTOR, named_vectors
 from weaviate.types import is_list_or_tuple, is_mapping
@@ -217,6 +218,6 @@ def is_vector(value: Any) -> bool:
     if is_mapping(value):
         return all(map(is_vector, value.values()))
     if is_list_or_tuple(value):
-        return not (value and isinstance(value[0], (str, bool, dict)))
+        return has_numbers_as_strings(value) or not (value and isinstance(value[0], (str, bool, dict)))
     is_array = hasattr(value, "tolist") or hasattr(value, "numpy")
     return value is None or (is_array and getattr(value, "ndim", 1) > 0)
