@@ -60,6 +60,24 @@ def test_a_failed_pair_of_texts_leaves_no_property_that_rejects_the_corrected_ro
     assert stored_places(remote) == [NUMBERS]
 
 
+@pytest.mark.parametrize("texts", [TEXTS, {"latitude": "", "longitude": ""}, NUMBERS | {"latitude": "n/a"}], ids=str)
+@pytest.mark.parametrize("step", [1, -1])
+def test_a_pair_of_texts_among_numbers_fails_alone(remote, texts, step):
+    with pytest.warns(UserWarning, match="1 of 2 objects were not stored"):
+        import_places(remote, *[NUMBERS, texts][::step])
+
+    assert stored_places(remote) == [NUMBERS]
+
+
+@pytest.mark.parametrize("other", [{}, NUMBERS | {"longitude": "9.5"}], ids=str)
+def test_failed_pairs_decide_no_type_although_the_import_creates_the_class(remote, other):
+    given = [{"n": 0, "code": 7}, {"code": "A", "place": NUMBERS | {"latitude": ""}}, {"n": 1, "place": other}]
+    with pytest.warns(UserWarning, match="as texts"):
+        remote.batch.import_objects(given, "Hut", raise_on_error=False)
+
+    assert "place" not in [each["name"] for each in remote.schema.get("Hut")["properties"]]
+
+
 def test_the_advised_renames_store_the_texts_as_properties(remote):
     import_places(remote, TEXTS, rename={"place.latitude": "latitude", "place.longitude": "longitude"})
 
