@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
 from weaviate._core.definitions import ABOUT
+from weaviate._core.uuids import is_blank
 from weaviate.data.object_origin import Sent, is_stored_object
 from weaviate.files.import_report import Note, UuidCounter
 from weaviate.files.values.table_cells import PLAIN_TYPES
@@ -199,11 +200,15 @@ class Part:
 
 
 def shard_of(row: Any) -> RowShard | None:
-    """Return the class and the tenant that a row of a backup or of a file of failed objects names, or else None."""
-    about = row.get(ABOUT) if is_object(row) else None
-    if not (is_object(about) and isinstance(name := about.get("class"), str) and name):
+    """Return the class and the tenant that a row of a backup or of a file of failed objects names, or else None.
+
+    After `pandas.json_normalize`, they are in columns such as `_additional.tenant`.
+    """
+    if not is_object(row):
         return None
-    return name, str(about.get("tenant") or "") or None
+    about: JsonObject = row[ABOUT] if is_object(row.get(ABOUT)) else {}
+    name, tenant = (about.get(key) or row.get(f"{ABOUT}.{key}") for key in ("class", "tenant"))
+    return (name, None if is_blank(tenant) else str(tenant)) if isinstance(name, str) and name else None
 
 
 def size_of(value: Any) -> int:

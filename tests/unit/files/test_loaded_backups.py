@@ -1,9 +1,11 @@
 """A backup that a program has loaded is refused before it gives one tenant the objects of another."""
 
+import pandas as pd
 import pytest
 
 from tests.support.definitions import stored, typed, uid
 from tests.unit.files.inputs import written
+from weaviate.cli.command_line import main
 
 DEFINITION = {"class": "Note", "multiTenancyConfig": {"enabled": True}, "properties": typed(text="text")}
 MERGE = "rows of several tenants, such as north and south, which would all go to the tenant north of Note"
@@ -104,3 +106,43 @@ def test_a_class_without_tenants_takes_no_mixed_backup(either_client, origin, ki
         either_client.batch.import_objects(rows, "Archive")
 
     assert not either_client.schema.exists("Archive")
+
+
+def as_whole_objects(rows):
+    return [{"id": row["id"], "properties": {"text": row["text"]}, **row["_additional"]} for row in rows]
+
+
+@pytest.mark.parametrize("form", [*REPEATABLE, "csv", "parquet", "jsonl"])
+@pytest.mark.parametrize("shape", [list, as_whole_objects])
+def test_flattened_rows_are_refused_before_any_write(client, write_to_north, form, shape):
+    frame = pd.json_normalize(shape(backup_of("south", 60) + backup_of("north")))
+
+    with pytest.raises(ValueError, match=MERGE):
+        write_to_north(frame.to_dict("records"), form)
+
+    assert texts_of_north(client) == []
+
+
+def test_a_stream_of_flattened_rows_is_refused_before_the_second_tenant(client, write_to_north):
+    frame = pd.json_normalize(backup_of("north") + backup_of("south", 1))
+
+    with pytest.raises(ValueError, match=MERGE):
+        write_to_north(frame.to_dict("records"), "generator")
+
+    assert "south" not in texts_of_north(client)
+
+
+def test_flattened_rows_of_one_tenant_are_stored_beside_rows_without_an_origin(client, write_to_north):
+    frame = pd.json_normalize([{"id": uid(9), "text": "new"}, *backup_of("south", 1)])
+
+    write_to_north(frame.to_dict("records"), "dicts")
+
+    assert sorted(texts_of_north(client)) == ["new", "south"]
+
+
+def test_the_command_does_not_merge_a_flattened_file(tmp_path, capsys):
+    path = tmp_path / "notes.csv"
+    pd.json_normalize(backup_of("south") + backup_of("north")).to_csv(path, index=False)
+
+    assert main(["import", str(path), "--class=Note", "--tenant=north", f"--url={tmp_path / 'notes.db'}"]) == 1
+    assert MERGE in capsys.readouterr().err

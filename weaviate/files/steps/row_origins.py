@@ -6,13 +6,15 @@ A call in Python stores all rows in the class and the tenant of that call.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import ABOUT
 from weaviate._server.catalog import resolve_all
 from weaviate.files.import_report import FileError
-from weaviate.files.rows import Layout, shard_of
+from weaviate.files.rows import Layout, Part, shard_of
+from weaviate.files.sources.object_source import shards_of_objects
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable
@@ -33,8 +35,7 @@ class RowOrigins:
     """The classes and tenants that the rows of an import have named so far.
 
     The error comes before the first write. Earlier rows may already be stored if the source is a pipe, a generator or
-    an Arrow stream, or a list or table whose first row names no class. From a pipe, only the aliases in `--class` and
-    in the first rows are recognized.
+    an Arrow stream. From a pipe, only the aliases in `--class` and in the first rows are recognized.
     """
 
     def __init__(self, request: ImportRequest, *, is_command: bool) -> None:
@@ -67,12 +68,11 @@ class RowOrigins:
             self._refuse_merge(self._shards.union(shards), _ADVICE)
         self._shards.update(shards)
 
-    def check_loaded(self, rows: Iterable[Any], *, is_cut: bool = False) -> None:
+    def check_loaded(self, part: Part, *, is_cut: bool = False) -> None:
         """Raise `FileError` if rows that a program has loaded would be merged. `is_cut` is True for a stream."""
-        if self._is_command:
-            return
-        named = (shard_of(row) for row in rows if row.__class__ is dict and ABOUT in row)
-        shards = {shard for shard in named if shard is not None} - self._shards
+        rows = () if part.shard else part.originals or part.rows  # `check_file` gets the others
+        self.check_objects(shards_of_objects([row for row in rows if is_object(row) and "properties" not in row]))
+        shards = set(filter(None, map(shard_of, rows))) - self._shards
         if not shards:
             return
         self._refuse_merge(self._shards | shards, _UNMARK)
