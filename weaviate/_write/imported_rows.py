@@ -7,19 +7,20 @@ may do harm, and reads their objects for many rows at once. With `if_exists`, it
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 import orjson
 
-from weaviate._core.definitions import reference_targets, section, vector_title
+from weaviate._core.definitions import properties_by_name, reference_targets, section, vector_title
 from weaviate._core.objects import ObjectContent, differences, vectors_of
 from weaviate._core.uuids import is_blank
 from weaviate._write import marks
 from weaviate._write.write import UNREADABLE, Refusal, Rule, Write
 from weaviate.connect.encoding import encode_json
+from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Collection
+    from collections.abc import Collection, Iterator, Mapping
 
     from weaviate._write.write import Target
     from weaviate.connect.flow import Flow
@@ -38,6 +39,8 @@ class ImportedRow(Write):
 
     lacking_properties: Collection[str] = ()
     """The properties of the class for which the row has no column. None and an empty cell erase on purpose."""
+    lacking_fields: Collection[str] = ()
+    """The paths of the fields that the row's nested objects lack, such as `shelf.room`."""
     lacking_vectors: Collection[str] = ()
     """The vectors that neither the row nor a vectorizer gives."""
     key_column: str = ""
@@ -58,11 +61,64 @@ def unreadable(class_name: str, cause: str) -> Refusal:
     )
 
 
+def _is_filled(value: object) -> bool:
+    return not (value in ([], {}) or is_blank(value))
+
+
 def _filled(stored: JsonObject) -> JsonObject:
     """Return the values that an object can lose."""
-    return {
-        name: value for name, value in section(stored, "properties").items() if not (value == [] or is_blank(value))
-    }
+    return {name: value for name, value in section(stored, "properties").items() if _is_filled(value)}
+
+
+def _objects_in(value: Any) -> Iterator[Mapping[str, Any]]:
+    """Yield the nested objects of a value, a list or a column of pandas. An empty one erases on purpose."""
+    if is_mapping(value):
+        if value:
+            yield value
+    elif is_list_or_tuple(value) or getattr(value, "ndim", 0) == 1:
+        for item in value:
+            yield from _objects_in(item)
+
+
+class _Field(NamedTuple):
+    """A nested property in one value: how many objects could have it, and the values of those that do."""
+
+    objects: int
+    values: list[Any]
+
+
+def _fields(item: JsonObject, value: Any, prefix: str = "") -> dict[str, _Field]:
+    """Return by their paths the nested properties of `item` whose enclosing object is in `value`."""
+    path = prefix + item["name"]
+    objects = list(_objects_in(value)) if item.get("nestedProperties") else []
+    fields: dict[str, _Field] = {}
+    for name, nested in properties_by_name(item).items() if objects else ():
+        values = [each[name] for each in objects if name in each]
+        fields[f"{path}.{name}"] = _Field(len(objects), values)
+        fields |= _fields(nested, values, f"{path}.")
+    return fields
+
+
+def given_fields(item: JsonObject, value: Any) -> set[str]:
+    """Return the paths of the fields that a value of the property `item` has, also as None."""
+    return {path for path, field in _fields(item, value).items() if field.values}
+
+
+def lacking_fields(item: JsonObject, value: Any, as_given: Any) -> set[str]:
+    """Return the paths of the fields that a value lacks, and did not have before its conversion either.
+
+    The items of a list can't be paired with the stored ones. So a list lacks only what none of its items has.
+    """
+    lacking = {path for path, field in _fields(item, value).items() if not field.values}
+    return lacking and lacking - given_fields(item, as_given)
+
+
+def _lost_fields(row: ImportedRow, item: JsonObject, stored: JsonObject) -> Iterator[str]:
+    """Yield the lacking fields that have a stored value. A list that gets shorter may have lost that item instead."""
+    new, old = (_fields(item, values.get(item["name"])) for values in (row.values, stored))
+    for path in new.keys() & old.keys() & row.lacking_fields:
+        if new[path].objects >= old[path].objects and any(map(_is_filled, old[path].values)):
+            yield path
 
 
 def _refuse_other_record(target: Target, write: Write) -> Flow[None]:
@@ -102,6 +158,13 @@ def _refuse_erasure(target: Target, write: Write) -> Flow[None]:
         raise Refusal(
             f"a row would erase {', '.join(lost)} of the stored object {row.uuid}. To change only the values that "
             f"the rows have, use {_UPDATE}. To replace whole objects, pass {REPLACE}"
+        )
+    known = properties_by_name((yield from target.definition())) if row.lacking_fields else {}
+    if lost := sorted(path for item in known.values() for path in _lost_fields(row, item, _filled(stored))):
+        # An update is no way out, because the server replaces a nested value as a whole.
+        raise Refusal(
+            f"a row would erase {', '.join(lost)} of the stored object {row.uuid}. Give a nested object all its "
+            f"fields, with None for those to erase. To replace whole objects, pass {REPLACE}"
         )
 
 

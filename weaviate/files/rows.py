@@ -141,6 +141,8 @@ class Layout:
     """The line of the first formula without a result, by column."""
     computed_columns: Collection[str] = ()
     """The columns that come from computed fields of pydantic models, in an update without `upsert`."""
+    cells_of: Callable[[str], Any] = dict[str, Any]().get
+    """Returns the cells of a table's column, or an example. They have the null fields, which its rows lack."""
     shared: SharedImport | None = None
 
     @property

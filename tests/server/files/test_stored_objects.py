@@ -42,6 +42,23 @@ def test_a_value_of_any_type_is_not_erased(client, book):
     assert stored(client, book) == before
 
 
+def test_a_nested_field_is_not_erased(client, book):
+    client.batch.import_objects([ROW], book, uuid="id")
+    before = stored(client, book)
+
+    with pytest.raises(ValueError, match=r"a row would erase shelf\.room of"):
+        client.batch.import_objects([ROW | {"shelf": {"row": 1}}], book, uuid="id")
+
+    assert stored(client, book) == before
+
+
+def test_a_stored_pair_of_coordinates_in_a_nested_object_is_replaced(client, make_class):
+    hut = make_class(declare("place", "object", *typed(latitude="number", longitude="number", street="text")))
+    rows = [{"id": uid(1), "place": {"latitude": 47.25, "longitude": 9.5}}]
+
+    assert [client.batch.import_objects(rows, hut).stored for _ in range(2)] == [1, 1]
+
+
 def test_equal_values_of_all_types_make_no_other_record(client, book):
     for _ in range(2):
         client.batch.import_objects([ROW], book)

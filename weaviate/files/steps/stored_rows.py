@@ -30,7 +30,7 @@ from weaviate._core.uuids import PackedUuids, is_uuid, read_uuid
 from weaviate._server.catalog import when_loaded
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write import marks, rules
-from weaviate._write.imported_rows import ImportedRow, unreadable
+from weaviate._write.imported_rows import ImportedRow, given_fields, lacking_fields, unreadable
 from weaviate._write.write import Refusal
 from weaviate.data.expired_objects import ExpiringClass
 from weaviate.data.object_origin import read_uuid_of
@@ -250,6 +250,7 @@ class StoredRows:
 
     def _properties_in_doubt(self) -> set[str]:
         names = set[str]().union(*(row.lacking_properties for row in self._doubtful))
+        names.update(path.partition(".")[0] for row in self._doubtful for path in row.lacking_fields)
         if any(row.marks & marks.IMPLIED_KEY for row in self._doubtful):
             definition = self._job.main.plan.definition or {}
             names |= properties_by_name(definition).keys() - reference_targets(definition).keys()
@@ -303,7 +304,13 @@ class DoubtfulRows:
         if plan.definition is None and not may_erase:  # any row may lack something
             self._common_marks |= marks.PARTIAL
         dropped = {plan.names.property_of(column) for column in plan.request.roles.dropped}
-        self._properties = {name for name in properties_by_name(definition) if name not in dropped}
+        known = properties_by_name(definition)
+        self._properties = {name for name in known if name not in dropped}
+        filled = {column: known[name] for column, name in self.reader.properties.items() if name and name in known}
+        self._nested = {column: item for column, item in filled.items() if item.get("nestedProperties")}
+        self._erasable = set(plan.request.roles.dropped)
+        for column, item in self._nested.items():
+            self._erasable |= given_fields(item, plan.layout.cells_of(column))
         # The reader leaves out the hashes of an export, because the server would hash them again.
         self._hashes = set(names_of_hashes(definition) if plan.layout.classes else ())
         own = own_vector_names(definition) if definition else []
@@ -330,7 +337,8 @@ class DoubtfulRows:
                 continue
             properties = self._lacking_properties(row, values)
             vectors = self._lacking_vectors(row, vector) if self._own_vectors else ()
-            if found := self._common_marks | (marks.PARTIAL if properties or vectors else 0):
+            fields = self._lacking_fields(row, values) if self._nested else ()
+            if found := self._common_marks | (marks.PARTIAL if properties or fields or vectors else 0):
                 yield ImportedRow(
                     uuid,
                     values,
@@ -338,6 +346,7 @@ class DoubtfulRows:
                     None,
                     found,
                     lacking_properties=properties,
+                    lacking_fields=fields,
                     lacking_vectors=vectors,
                     key_column=key_column,
                 )
@@ -352,6 +361,11 @@ class DoubtfulRows:
             written = {self.reader.properties.get(column) for column in columns} - self._hashes
             lacking = self._lacking[columns] = {name for name in self._properties if name not in written}
         return lacking if lacking.isdisjoint(values) else lacking.difference(values)
+
+    def _lacking_fields(self, row: JsonObject, values: JsonObject) -> Collection[str]:
+        """Return the paths of the nested fields for which a row has no key, and a table no cell."""
+        paths = (lacking_fields(it, values.get(it["name"]), row.get(column)) for column, it in self._nested.items())
+        return set[str]().union(*paths) - self._erasable
 
     def _lacking_vectors(self, row: JsonObject, vector: Any) -> Collection[str]:
         """Return the own vectors for which a row has neither a value, nor a column, nor an argument."""
