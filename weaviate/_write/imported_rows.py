@@ -130,7 +130,7 @@ def _refuse_other_record(target: Target, write: Write) -> Flow[None]:
     names = filled.keys() - {*row.lacking_properties} - reference_targets(definition).keys()
     old = {name: filled[name] for name in names}
     new = {name: row.values[name] for name in names if name in row.values}
-    if changed := _changed(new, old, definition):
+    if changed := changed_properties(new, old, definition):
         raise Refusal(
             f"a row has the same {row.key_column} as the stored object {row.uuid}, but another {min(changed)}. "
             'If the rows are other records, add them with uuid="content" (--uuid content). '
@@ -138,7 +138,8 @@ def _refuse_other_record(target: Target, write: Write) -> Flow[None]:
         )
 
 
-def _changed(new: JsonObject, old: JsonObject, definition: JsonObject) -> set[str]:
+def changed_properties(new: JsonObject, old: JsonObject, definition: JsonObject) -> set[str]:
+    """Return the properties in which the values of a row differ from the stored ones."""
     try:
         sent = orjson.loads(encode_json(new, "row"))
     except (TypeError, ValueError):  # the row fails when it is sent

@@ -70,7 +70,6 @@ class RecordError(ValueError):
 
 
 _HASH = Struct("q")
-_COUNT_OF_ONE = (1).to_bytes(4)
 
 
 class UuidCounter(Protocol):
@@ -97,11 +96,8 @@ class CompactCounter:
         for uuid in uuids:
             number = hash(uuid) & 0xFFFF
             key = pack(hash(f"{uuid}."))
-            before, found, after = buckets[number].partition(key)
-            if found or step != 1:
-                counts.append(int.from_bytes(after[:4]))
-                buckets[number] = before + key + max(0, counts[-1] + step).to_bytes(4) + after[4:]
-            else:
-                counts.append(0)
-                buckets[number] = before + key + _COUNT_OF_ONE
+            before, _, after = buckets[number].partition(key)
+            count = int.from_bytes(after[:4])
+            counts.append(count)
+            buckets[number] = before + key + max(0, count + step).to_bytes(4) + after[4:]
         return counts

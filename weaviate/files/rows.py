@@ -124,8 +124,6 @@ class Layout:
     """The classes and tenants that the surveyed whole objects name."""
     has_failed_rows: bool = False
     """True for a file that `weaviate import --failed` wrote."""
-    reads_rows_key: bool = False
-    """True for JSON files, the only source to which the option `rows_key` applies."""
     separator: str = ""
     names: Sequence[str] = ()
     """The names of the columns, if all rows have the same columns."""

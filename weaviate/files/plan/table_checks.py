@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from weaviate.files.import_report import FileError
 from weaviate.files.rows import ROWS_UNDER_IDS, WHOLE
-from weaviate.files.values.column_names import check_names, is_unnamed, is_year
+from weaviate.files.values.column_names import SHOWN_NAMES, check_names, is_unnamed, is_year
 from weaviate.files.values.conversions import NUMBER_TYPES, shortened
 
 if TYPE_CHECKING:
@@ -17,8 +17,6 @@ if TYPE_CHECKING:
 
     from weaviate.files.plan.import_plan import ImportPlan
     from weaviate.files.rows import Header
-
-_SHOWN_NAMES = 5
 
 
 def check_plan(plan: ImportPlan) -> None:
@@ -133,7 +131,7 @@ def _refuse_doubtful_header(plan: ImportPlan, header: Header, *, has_properties:
         )
     if plan.properties and has_properties and plan.layout.count:
         raise FileError(
-            f"line {header.line} has {', '.join(header.names[:_SHOWN_NAMES])}, and names no property of "
+            f"line {header.line} has {', '.join(header.names[:SHOWN_NAMES])}, and names no property of "
             f"{plan.request.class_name}. If the file has no header, name its columns with columns= (--columns). "
             "If this is the header, and its columns are new",
             "skip_lines",

@@ -77,25 +77,23 @@ class KeySpellings:
         self.strays: list[tuple[str, Any]] = []
         self.contents: dict[str, JsonObject] = {}
         """For `uuid="content"`, the properties of a few stored objects, by uuid. Only read if the class has numbers."""
-        self.saw_no_objects = False
-        """True if the sample has shown that the class or tenant was empty."""
         self.tries_unseen = True
         """False if only the spellings of the sampled objects are worth a look-up."""
 
-    def learn(self) -> Flow[None]:
-        """Read a sample of the stored objects, and the aliases of the class.
+    def learn(self) -> Flow[bool]:
+        """Read a sample of the stored objects, and the aliases of the class. Return True if it has no objects.
 
         If the server does not allow these reads, report a note and continue, because the writes can still succeed.
         """
         try:
             may_double = self._compound and self._stays_beside() and all(self._types.values())
-            if self._column or may_double or self._has_numbers_in_content():
-                self.saw_no_objects = not (yield from self._read_sample())
-                if self.saw_no_objects:
-                    return
+            needs_sample = self._column or may_double or self._has_numbers_in_content()
+            if needs_sample and not (yield from self._read_sample()):
+                return True
             yield from self._read_names()
         except WeaviateBaseError as error:
             report_unread(self._job, error)
+        return False
 
     def _has_numbers_in_content(self) -> bool:
         """Return True if uuids depend on how the source spells numbers. Cells have the spelling of their property."""
@@ -335,11 +333,11 @@ class OtherUuids(Step):
         if not (is_derived and destination.may_have_objects) or destination.spellings:
             return
         spellings = KeySpellings(self._job, destination)
-        yield from spellings.learn()
+        was_empty = yield from spellings.learn()
         other = spellings.unseen_uuid()
         # Without bulk lookups, each additional spelling would cost a request for each row.
         if self._job.is_eager or (other and not (yield from self._job.look_up.finds_in_bulk(destination, other))):
             spellings.keep_seen()
-        destination.use_spellings(spellings, was_empty=spellings.saw_no_objects)
+        destination.use_spellings(spellings, was_empty=was_empty)
         if spellings.sample:
             self._unchecked = spellings

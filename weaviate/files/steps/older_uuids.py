@@ -5,16 +5,14 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-import orjson
-
 from weaviate._core.definitions import data_type_of, section
-from weaviate._core.objects import ObjectContent, differences
+from weaviate._core.objects import ObjectContent
 from weaviate._server.error_texts import is_tenant_missing
+from weaviate._write.imported_rows import changed_properties
 from weaviate._write.write import Refusal
-from weaviate.connect.encoding import encode_json
 from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import WeaviateBaseError
-from weaviate.files.import_report import ROW_ERRORS, CompactCounter, Note
+from weaviate.files.import_report import CompactCounter, Note
 from weaviate.files.plan.content_uuids import FormerUuid, with_saved_cells
 from weaviate.files.steps.uuid_look_up import is_unanswerable
 from weaviate.files.values.cell_formats import ShownCell
@@ -104,18 +102,10 @@ def _unclear_uuids(rows: Sequence[tuple[ReadPart, int, list[str]]], existing: se
 
 def _is_other_row(objects: Mapping[str, JsonObject | None], uuid: FormerUuid, read: ReadPart, values: Any) -> bool:
     """Return True if the object with a former uuid has another value than the row in a property that was not hashed."""
-    stored = objects.get(uuid) or {}
-    names = [name for name in uuid.unhashed if section(stored, "properties").get(name) is not None]
-    return bool(names) and _differs(read.destination, stored, {name: values.get(name) for name in names}, names)
-
-
-def _differs(destination: Destination, stored: JsonObject, values: JsonObject, names: Iterable[str | None]) -> bool:
-    """Return True if values can't be sent, or differ from those of an object in one of the properties `names`."""
-    try:
-        row = ObjectContent.of({"properties": orjson.loads(encode_json(values, "row"))})
-    except ROW_ERRORS:
-        return True
-    return not differences(row, ObjectContent.of(stored), destination.plan.definition or {}).isdisjoint(names)
+    stored = section(objects.get(uuid), "properties")
+    old = {name: stored[name] for name in uuid.unhashed if stored.get(name) is not None}
+    new = {name: values.get(name) for name in old}
+    return bool(changed_properties(new, old, read.destination.plan.definition or {}))
 
 
 def may_have_former_rows(destination: Destination) -> bool:
@@ -152,12 +142,13 @@ class FormerRows:
             if not (rows := list(_former_rows(read))):
                 continue
             existing = yield from self._older.find([(destination, [uuid for _, uuid, _ in rows])])
-            names = destination.reader.properties.values()
+            names, definition = destination.reader.properties.values(), destination.plan.definition or {}
             for position, _, values in (row for row in rows if row[1] not in existing):
                 index = yield from self._read_objects(destination)
                 for stored in index.get(_index_key(destination, values), ()):
                     is_free = self._owned.add([stored["id"]], 0) == [0]
-                    if is_free and values and not _differs(destination, stored, values, names):
+                    changed = changed_properties(values, ObjectContent.of(stored).properties, definition)
+                    if is_free and values and changed.isdisjoint(names):
                         raise Refusal(_message(read, position, stored["id"]))
 
     def _read_objects(self, destination: Destination) -> Flow[_Index]:
@@ -165,15 +156,13 @@ class FormerRows:
             return self._index
         pager = TenantPager(self._job.connection, destination.class_name, destination.tenant, _PAGE_SIZE, None)
         index: _Index = defaultdict(list)
-        after = ""
         try:
             for _ in range(_MOST_PAGES):
-                objects = yield from pager.page(after)
+                objects = yield from pager.next_page()
+                if not objects:
+                    break
                 for stored in objects:
                     index[_index_key(destination, section(stored, "properties"))].append(stored)
-                if len(objects) < pager.limit:
-                    break
-                after = objects[-1]["id"]
         except WeaviateBaseError as error:
             if not is_tenant_missing(str(error)):
                 report_unread(self._job, error)

@@ -36,6 +36,7 @@ from weaviate.data.expired_objects import ExpiringClass
 from weaviate.data.object_origin import read_uuid_of
 from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import WeaviateBaseError
+from weaviate.files.plan.import_plan import DUMPED_UUID
 from weaviate.files.rows import PART_BYTES, SURVEYED_ROWS, size_of
 from weaviate.files.steps.uuid_look_up import is_unanswerable
 from weaviate.types import JsonObject, is_mapping
@@ -82,7 +83,7 @@ class StoredRows:
     def is_needed(self) -> bool:
         """True if the rows of the newest plan may stand for stored objects that must be read."""
         main = self._job.main
-        may_find_objects = main.reader.uuids.has_key or has_dumped_uuids(main) or main.plan.layout.has_instances
+        may_find_objects = main.reader.uuids.has_key or main.plan.has_dumped_uuids or main.plan.layout.has_instances
         return (self._applies and may_find_objects) or self._may_reuse(main)
 
     @property
@@ -107,7 +108,7 @@ class StoredRows:
         layout = job.layout
         if layout.is_cut or layout.is_stream or job.request.has_functions or not self._applies:
             return False
-        if not (job.main.renumbers or has_dumped_uuids(job.main)):
+        if not (job.main.renumbers or job.main.plan.has_dumped_uuids):
             return False
         is_short = layout.count is not None and layout.count <= SURVEYED_ROWS
         if is_short and not (path and Path(path).stat().st_size > PART_BYTES):
@@ -280,24 +281,11 @@ def _seems_harmful(target: Target, row: ImportedRow, found: Found) -> Flow[bool]
     return False
 
 
-_DUMPED_UUID = "uuid"
-"""The column in which other clients dump the uuids of objects. It is a key only if the call names it."""
-
-
-def has_dumped_uuids(destination: Destination) -> bool:
-    """Return True if rows get random uuids, although one of their columns may have those of stored objects."""
-    plan = destination.plan
-    if destination.reader.uuids.has_key or plan.names.is_dropped(_DUMPED_UUID):
-        return False
-    return _DUMPED_UUID in plan.columns and plan.names.is_free(_DUMPED_UUID)
-
-
 class DoubtfulRows:
     """Marks the rows that one reader has converted. With `may_erase`, it marks none for what they lack."""
 
     def __init__(self, destination: Destination, *, may_erase: bool) -> None:
         self.reader = destination.reader
-        self._destination = destination
         self._plan = plan = destination.plan
         self._definition = definition = {} if may_erase else without_dropped_vectors(plan.definition or {})
         self._common_marks = marks.IMPLIED_KEY if destination.renumbers else 0
@@ -321,12 +309,12 @@ class DoubtfulRows:
         """Yield the rows without a key that come from a dump, or are typed objects that were read."""
         if self._plan.definition is None:
             return
-        if has_dumped_uuids(self._destination):
+        if self._plan.has_dumped_uuids:
             for row in read.part.rows:
-                if row.__class__ is dict and is_uuid(uuid := row.get(_DUMPED_UUID)):
-                    yield ImportedRow(read_uuid(uuid), {}, None, None, marks.COPY, key_column=_DUMPED_UUID)
+                if row.__class__ is dict and is_uuid(uuid := row.get(DUMPED_UUID)):
+                    yield ImportedRow(read_uuid(uuid), {}, None, None, marks.COPY, key_column=DUMPED_UUID)
         for item in read.part.items:
-            if item.__class__ is not dict and (uuid := read_uuid_of(item, self._destination.tenant)):
+            if item.__class__ is not dict and (uuid := read_uuid_of(item, self._plan.request.tenant)):
                 yield ImportedRow(uuid, {}, None, None, marks.COPY)
 
     def keyed(self, read: ReadPart) -> Iterator[ImportedRow]:
