@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
 from weaviate._core.definitions import ABOUT
-from weaviate._core.uuids import is_blank
+from weaviate._core.uuids import is_blank, is_uuid
 from weaviate.data.object_origin import Sent, is_stored_object
 from weaviate.files.import_report import Note, UuidCounter
 from weaviate.files.values.table_cells import PLAIN_TYPES
@@ -215,6 +215,23 @@ def shard_of(row: Any) -> RowShard | None:
     about: JsonObject = row[ABOUT] if is_object(row.get(ABOUT)) else {}
     name, tenant = (about.get(key) or row.get(f"{ABOUT}.{key}") for key in ("class", "tenant"))
     return (name, None if is_blank(tenant) else str(tenant)) if isinstance(name, str) and name else None
+
+
+def is_whole_object(row: JsonObject) -> bool:
+    """Return True for an object as the server returns it: with a class name, a uuid and a dict of properties."""
+    return (
+        is_stored_object(row)
+        and is_object(row["properties"])
+        and is_uuid(row["id"])
+        and str(row["class"])[:1].isupper()
+    )
+
+
+def dumped_shards(items: Sequence[Any]) -> set[RowShard]:
+    """Return the classes and tenants that the whole objects among `items` name, also after `pandas.json_normalize`."""
+    named = (item for item in items if item.__class__ is dict and "class" in item and is_uuid(item.get("id")))
+    whole = (item for item in named if is_whole_object(item) or any(str(it).startswith("properties.") for it in item))
+    return {(str(item["class"]), None if is_blank(item.get("tenant")) else str(item["tenant"])) for item in whole}
 
 
 def size_of(value: Any) -> int:

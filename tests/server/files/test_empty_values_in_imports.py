@@ -61,3 +61,14 @@ def test_missing_coordinates_leave_the_class_readable(load, more):
     places = [{"latitude": north, "longitude": east, **more} for north, east in [(1.5, 2.5), (1.5, None), (None, None)]]
 
     assert load(*places)[1:] == [{"latitude": 1.5}, {}]
+
+
+def test_blank_coordinates_fail_alone_and_leave_the_others_numbers(client, make_class):
+    name = make_class(vectorizer="none")
+    place = {"latitude": 47.25, "longitude": 9.5}
+    rows = [{"place": {"latitude": "", "longitude": ""}}, {"place": place}]
+
+    with pytest.warns(UserWarning, match="1 of 2 objects were not stored"):
+        client.batch.import_objects(rows, name, raise_on_error=False)
+
+    assert [item["properties"] for item in client.data_object.iterate(name)] == [{"place": place}]

@@ -12,8 +12,7 @@ from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import ABOUT
 from weaviate._server.catalog import resolve_all
 from weaviate.files.import_report import FileError
-from weaviate.files.rows import Layout, Part, shard_of
-from weaviate.files.sources.object_source import shards_of_objects
+from weaviate.files.rows import Layout, Part, dumped_shards, shard_of
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
@@ -71,7 +70,7 @@ class RowOrigins:
     def check_loaded(self, part: Part, *, is_cut: bool = False) -> None:
         """Raise `FileError` if rows that a program has loaded would be merged. `is_cut` is True for a stream."""
         rows = () if part.shard else part.originals or part.rows  # `check_file` gets the others
-        self.check_objects(shards_of_objects([row for row in rows if is_object(row) and "properties" not in row]))
+        self.check_objects(dumped_shards([row for row in rows if is_object(row) and "properties" not in row]))
         shards = set(filter(None, map(shard_of, rows))) - self._shards
         if not shards:
             return
