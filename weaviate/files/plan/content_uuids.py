@@ -10,10 +10,9 @@ from itertools import islice, product
 from typing import TYPE_CHECKING, TypeAlias
 
 from weaviate._core.arguments import PROPERTY_NAME
-from weaviate._core.definitions import ABOUT, omit
+from weaviate._core.definitions import omit
 from weaviate._core.uuids import derived_uuid
 from weaviate.connect.encoding import encode_json
-from weaviate.files.rows import FLOATS
 from weaviate.files.values.cell_formats import LARGEST_INT, ShownCell
 from weaviate.files.values.column_names import EXTRA_COLUMN, property_name
 
@@ -52,8 +51,6 @@ class ContentUuids:
         if is_converted and not self._is_file:
             places = self._properties.items()
             content = {place: row[name] for name, place in places if place and row.get(name) is not None}
-        if floats := row.get(f"{ABOUT}.{FLOATS}"):
-            content = _respelled(content, dict.fromkeys(floats, float))
         if EXTRA_COLUMN in row:
             content = content | {name: value for name, value in row[EXTRA_COLUMN].items() if value is not None}
         if self._references:

@@ -8,12 +8,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 from uuid import UUID
 
 from weaviate._core.arguments import get_valid_uuid
-from weaviate._core.definitions import ABOUT, data_type_of, omit
+from weaviate._core.definitions import data_type_of, omit
 from weaviate._core.uuids import CONTENT, compound_key, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
 from weaviate.files.import_report import FileError
 from weaviate.files.plan.content_uuids import ContentUuids, NumberSpellings
 from weaviate.files.plan.import_plan import ASSIGNED
-from weaviate.files.rows import SAVED_ID
 from weaviate.files.values.cell_formats import ShownCell, check_key_digits
 from weaviate.files.values.conversions import DATABASE_NULL, NULLS, TEXT_TYPES
 
@@ -97,7 +96,7 @@ class RowUuids:
         if self.compound:
             return self._compound_uuid(self.compound, part, position, values)
         if self._uses_content:
-            return self._content_uuid(part, position, values, assigned)
+            return self._content_uuid(part, position, values)
         if self.spellings and assigned == key and (key or not self.needs_key):
             given_key = part.rows[position].get(self._plan.names.uuid or "")
             self._add_older(position, key, self.spellings.uuids_of(given_key))
@@ -151,18 +150,11 @@ class RowUuids:
             self._add_older(position, uuid, self.spellings.uuids_of(key.text(values)))
         return uuid
 
-    def _content_uuid(self, part: Part, position: int, values: JsonObject, assigned: str | None) -> str | None:
+    def _content_uuid(self, part: Part, position: int, values: JsonObject) -> str:
         row = part.rows[position]
         is_converted = self._may_have_converted()
         content = self._content.content(row, values, is_converted=is_converted)
         uuid = self._content.uuid(content)
-        if saved := row.get(f"{ABOUT}.{SAVED_ID}"):
-            if uuid != saved:
-                raise ValueError(
-                    "the source spells this row in another way, so the edited row would get another content uuid: "
-                    "correct the source and import it again, or import only this row without --uuid, which keeps its id"
-                )
-            return assigned
         if self.spellings:
             names = self.spellings.other_names
             candidates = self._other_spellings(content, names)
