@@ -1,4 +1,4 @@
-"""Chooses the source for the input of an import or an update."""
+"""Chooses the source for the input of an import or an update. It imports each module that has an `@opener`."""
 
 from __future__ import annotations
 
@@ -6,12 +6,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from weaviate.files.import_report import FileError
-from weaviate.files.sources.base_source import Source
+from weaviate.files.sources import table_sources  # noqa: F401 # pyright: ignore[reportUnusedImport]
+from weaviate.files.sources.base_source import OPENERS, Source
 from weaviate.files.sources.exported_schema import has_classes, read_classes, schema_path
 from weaviate.files.sources.file_sources import SheetSource, open_text
 from weaviate.files.sources.input_bytes import STANDARD_INPUT
 from weaviate.files.sources.object_source import ObjectSource
-from weaviate.files.sources.table_sources import ParquetSource, open_table
+from weaviate.files.sources.table_sources import ParquetSource
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -34,7 +35,8 @@ def open_objects(objects: Any, request: ImportRequest, *, is_async: bool) -> Sou
     """Return the source for anything but a path. `is_async` is True if the caller can read an async iterable."""
     if isinstance(objects, Source):
         return objects
-    return open_table(objects) or ObjectSource(objects, request, is_async=is_async)
+    known = (source for open_known in OPENERS if (source := open_known(objects)))
+    return next(known, None) or ObjectSource(objects, request, is_async=is_async)
 
 
 def open_file(path: str, options: FileOptions, properties: Collection[str]) -> Source:
