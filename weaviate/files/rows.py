@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
 from weaviate._core.definitions import ABOUT
+from weaviate._core.uuids import is_blank, is_uuid
 from weaviate.data.object_origin import Sent, is_stored_object
 from weaviate.files.import_report import Note, UuidCounter
 from weaviate.files.values.table_cells import PLAIN_TYPES
@@ -117,8 +118,6 @@ class Layout:
     """The classes and tenants that the surveyed whole objects name."""
     has_failed_rows: bool = False
     """True for a file that `weaviate import --failed` wrote."""
-    reads_rows_key: bool = False
-    """True for JSON files, the only source to which the option `rows_key` applies."""
     separator: str = ""
     names: Sequence[str] = ()
     """The names of the columns, if all rows have the same columns."""
@@ -140,6 +139,8 @@ class Layout:
     """The line of the first formula without a result, by column."""
     computed_columns: Collection[str] = ()
     """The columns that come from computed fields of pydantic models, in an update without `upsert`."""
+    cells_of: Callable[[str], Any] = dict[str, Any]().get
+    """Returns the cells of a table's column, or an example. They have the null fields, which its rows lack."""
     shared: SharedImport | None = None
 
     @property
@@ -199,11 +200,32 @@ class Part:
 
 
 def shard_of(row: Any) -> RowShard | None:
-    """Return the class and the tenant that a row of a backup or of a file of failed objects names, or else None."""
-    about = row.get(ABOUT) if is_object(row) else None
-    if not (is_object(about) and isinstance(name := about.get("class"), str) and name):
+    """Return the class and the tenant that a row of a backup or of a file of failed objects names, or else None.
+
+    After `pandas.json_normalize`, they are in columns such as `_additional.tenant`.
+    """
+    if not is_object(row):
         return None
-    return name, str(about.get("tenant") or "") or None
+    about: JsonObject = row[ABOUT] if is_object(row.get(ABOUT)) else {}
+    name, tenant = (about.get(key) or row.get(f"{ABOUT}.{key}") for key in ("class", "tenant"))
+    return (name, None if is_blank(tenant) else str(tenant)) if isinstance(name, str) and name else None
+
+
+def is_whole_object(row: JsonObject) -> bool:
+    """Return True for an object as the server returns it: with a class name, a uuid and a dict of properties."""
+    return (
+        is_stored_object(row)
+        and is_object(row["properties"])
+        and is_uuid(row["id"])
+        and str(row["class"])[:1].isupper()
+    )
+
+
+def dumped_shards(items: Sequence[Any]) -> set[RowShard]:
+    """Return the classes and tenants that the whole objects among `items` name, also after `pandas.json_normalize`."""
+    named = (item for item in items if item.__class__ is dict and "class" in item and is_uuid(item.get("id")))
+    whole = (item for item in named if is_whole_object(item) or any(str(it).startswith("properties.") for it in item))
+    return {(str(item["class"]), None if is_blank(item.get("tenant")) else str(item["tenant"])) for item in whole}
 
 
 def size_of(value: Any) -> int:

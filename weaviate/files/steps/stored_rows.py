@@ -30,12 +30,13 @@ from weaviate._core.uuids import PackedUuids, is_uuid, read_uuid
 from weaviate._server.catalog import when_loaded
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write import marks, rules
-from weaviate._write.imported_rows import ImportedRow, unreadable
+from weaviate._write.imported_rows import ImportedRow, given_fields, lacking_fields, unreadable
 from weaviate._write.write import Refusal
 from weaviate.data.expired_objects import ExpiringClass
 from weaviate.data.object_origin import read_uuid_of
 from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import WeaviateBaseError
+from weaviate.files.plan.import_plan import DUMPED_UUID
 from weaviate.files.rows import PART_BYTES, SURVEYED_ROWS, size_of
 from weaviate.files.steps.uuid_look_up import is_unanswerable
 from weaviate.types import JsonObject, is_mapping
@@ -82,7 +83,7 @@ class StoredRows:
     def is_needed(self) -> bool:
         """True if the rows of the newest plan may stand for stored objects that must be read."""
         main = self._job.main
-        may_find_objects = main.reader.uuids.has_key or has_dumped_uuids(main) or main.plan.layout.has_instances
+        may_find_objects = main.reader.uuids.has_key or main.has_dumped_uuids or main.plan.layout.has_instances
         return (self._applies and may_find_objects) or self._may_reuse(main)
 
     @property
@@ -107,7 +108,7 @@ class StoredRows:
         layout = job.layout
         if layout.is_cut or layout.is_stream or job.request.has_functions or not self._applies:
             return False
-        if not (job.main.renumbers or has_dumped_uuids(job.main)):
+        if not (job.main.renumbers or job.main.has_dumped_uuids):
             return False
         is_short = layout.count is not None and layout.count <= SURVEYED_ROWS
         if is_short and not (path and Path(path).stat().st_size > PART_BYTES):
@@ -250,6 +251,7 @@ class StoredRows:
 
     def _properties_in_doubt(self) -> set[str]:
         names = set[str]().union(*(row.lacking_properties for row in self._doubtful))
+        names.update(path.partition(".")[0] for row in self._doubtful for path in row.lacking_fields)
         if any(row.marks & marks.IMPLIED_KEY for row in self._doubtful):
             definition = self._job.main.plan.definition or {}
             names |= properties_by_name(definition).keys() - reference_targets(definition).keys()
@@ -279,29 +281,25 @@ def _seems_harmful(target: Target, row: ImportedRow, found: Found) -> Flow[bool]
     return False
 
 
-_DUMPED_UUID = "uuid"
-"""The column in which other clients dump the uuids of objects. It is a key only if the call names it."""
-
-
-def has_dumped_uuids(destination: Destination) -> bool:
-    """Return True if rows get random uuids, although one of their columns may have those of stored objects."""
-    may_be_copied = destination.has_free_uuids and not destination.reader.uuids.has_key
-    return may_be_copied and not destination.plan.names.is_dropped(_DUMPED_UUID)
-
-
 class DoubtfulRows:
     """Marks the rows that one reader has converted. With `may_erase`, it marks none for what they lack."""
 
     def __init__(self, destination: Destination, *, may_erase: bool) -> None:
         self.reader = destination.reader
-        self._destination = destination
         self._plan = plan = destination.plan
+        self._has_dumped_uuids = destination.has_dumped_uuids
         self._definition = definition = {} if may_erase else without_dropped_vectors(plan.definition or {})
         self._common_marks = marks.IMPLIED_KEY if destination.renumbers else 0
         if plan.definition is None and not may_erase:  # any row may lack something
             self._common_marks |= marks.PARTIAL
         dropped = {plan.names.property_of(column) for column in plan.request.roles.dropped}
-        self._properties = {name for name in properties_by_name(definition) if name not in dropped}
+        known = properties_by_name(definition)
+        self._properties = {name for name in known if name not in dropped}
+        filled = {column: known[name] for column, name in self.reader.properties.items() if name and name in known}
+        self._nested = {column: item for column, item in filled.items() if item.get("nestedProperties")}
+        self._erasable = set(plan.request.roles.dropped)
+        for column, item in self._nested.items():
+            self._erasable |= given_fields(item, plan.layout.cells_of(column))
         # The reader leaves out the hashes of an export, because the server would hash them again.
         self._hashes = set(names_of_hashes(definition) if plan.layout.classes else ())
         embedded = plan.request.given_vectors.embeds
@@ -312,12 +310,12 @@ class DoubtfulRows:
         """Yield the rows without a key that come from a dump, or are typed objects that were read."""
         if self._plan.definition is None:
             return
-        if has_dumped_uuids(self._destination):
+        if self._has_dumped_uuids:
             for row in read.part.rows:
-                if row.__class__ is dict and is_uuid(uuid := row.get(_DUMPED_UUID)):
-                    yield ImportedRow(read_uuid(uuid), {}, None, None, marks.COPY, key_column=_DUMPED_UUID)
+                if row.__class__ is dict and is_uuid(uuid := row.get(DUMPED_UUID)):
+                    yield ImportedRow(read_uuid(uuid), {}, None, None, marks.COPY, key_column=DUMPED_UUID)
         for item in read.part.items:
-            if item.__class__ is not dict and (uuid := read_uuid_of(item, self._destination.tenant)):
+            if item.__class__ is not dict and (uuid := read_uuid_of(item, self._plan.request.tenant)):
                 yield ImportedRow(uuid, {}, None, None, marks.COPY)
 
     def keyed(self, read: ReadPart) -> Iterator[ImportedRow]:
@@ -328,7 +326,8 @@ class DoubtfulRows:
                 continue
             properties = self._lacking_properties(row, values)
             vectors = self._lacking_vectors(row, vector) if self._own_vectors else ()
-            if found := self._common_marks | (marks.PARTIAL if properties or vectors else 0):
+            fields = self._lacking_fields(row, values) if self._nested else ()
+            if found := self._common_marks | (marks.PARTIAL if properties or fields or vectors else 0):
                 yield ImportedRow(
                     uuid,
                     values,
@@ -336,6 +335,7 @@ class DoubtfulRows:
                     None,
                     found,
                     lacking_properties=properties,
+                    lacking_fields=fields,
                     lacking_vectors=vectors,
                     key_column=key_column,
                 )
@@ -350,6 +350,11 @@ class DoubtfulRows:
             written = {self.reader.properties.get(column) for column in columns} - self._hashes
             lacking = self._lacking[columns] = {name for name in self._properties if name not in written}
         return lacking if lacking.isdisjoint(values) else lacking.difference(values)
+
+    def _lacking_fields(self, row: JsonObject, values: JsonObject) -> Collection[str]:
+        """Return the paths of the nested fields for which a row has no key, and a table no cell."""
+        paths = (lacking_fields(it, values.get(it["name"]), row.get(column)) for column, it in self._nested.items())
+        return set[str]().union(*paths) - self._erasable
 
     def _lacking_vectors(self, row: JsonObject, vector: Any) -> Collection[str]:
         """Return the own vectors for which a row has neither a value, nor a column, nor an argument."""
