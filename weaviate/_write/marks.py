@@ -40,12 +40,8 @@ EXACT = 2**53
 """Up to this size, a 64-bit float holds every integer."""
 
 _UUID = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
-_SECOND = r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d"
-RESPELLED = re.compile(
-    rf"(?!{_UUID}\Z)(?i:[0-9a-f]{{32}}|(?:urn:uuid:)?{_UUID}|.{_UUID}.)"
-    rf"|{_SECOND}(?:(?:\.\d+)?[+-]00:00|(?:\.\d*0|\.\d{{10,}}|,\d+)(?:Z|[+-]\d\d:\d\d))"
-)
-"""A text that the server can read as a uuid or a date, and would then return in another spelling."""
+RESPELLED = re.compile(rf"(?!{_UUID}\Z)(?i:[0-9a-f]{{32}}|(?:urn:uuid:)?{_UUID}|.{_UUID}.)")
+"""A text that the server can read as a uuid, and would then return in another spelling."""
 
 _IN_JSON = (
     (BLANK, re.compile(rb'[\[,]"(?:[^\x21-\x7e]|\\[a-z])*"[\],]')),

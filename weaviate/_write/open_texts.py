@@ -1,7 +1,8 @@
 """The rule that keeps the texts of `with_extra_properties` as they were given.
 
-Auto-schema makes a new key a uuid or a date if its text reads as one, and the server returns those in its own spelling.
+Auto-schema makes a new key a uuid if its text reads as one, and the server returns a uuid in its own spelling.
 A text that has this spelling already is left to auto-schema, so values that were read keep their type in a copy.
+So is every timestamp: a date keeps its instant and its offset, and a text could not be filtered by a range of dates.
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go
 """
 
@@ -47,10 +48,7 @@ def _text_properties(objects: Sequence[Mapping[str, Any]]) -> list[JsonObject]:
 
 
 def _conflicts(wanted: JsonObject, stored: JsonObject, path: str) -> Iterator[str]:
-    """Yield why the property `stored` would change a text of `wanted`.
-
-    A type that a program has chosen says what it means. A date keeps its instant and its offset.
-    """
+    """Yield why the property `stored` would change a text of `wanted`. A type that a program chose is meant."""
     if base_type_of(stored) == "uuid" and is_generated_description(stored.get("description")):
         yield (
             f"auto-schema has made {path} a uuid, so this text would come back in another spelling. "
@@ -64,8 +62,8 @@ def _conflicts(wanted: JsonObject, stored: JsonObject, path: str) -> Iterator[st
             yield from _conflicts(item, known[name], f"{path}.{name}")
         else:  # only auto-schema can add a field to a nested object
             yield (
-                f"auto-schema would make {path}.{name} a uuid or a date, so this text would come back in another "
-                "spelling. Pass a uuid.UUID or a datetime, or store the text under a key of its own"
+                f"auto-schema would make {path}.{name} a uuid, so this text would come back in another spelling. "
+                "Pass a uuid.UUID, or store the text under a key of its own"
             )
 
 
@@ -87,7 +85,7 @@ def _missing(wanted: list[JsonObject], definition: JsonObject) -> list[JsonObjec
 
 
 def _keep_open_texts(target: Target, write: Write) -> Flow[None]:
-    row = cast("ExtraRow", write.given)  # `write.values` may have a `UUID` or a `datetime` as a text by now
+    row = cast("ExtraRow", write.given)  # `write.values` may have a `UUID` as a text by now
     wanted = _text_properties([{name: value for name, value in row.items() if name in row.extra_names}])
     if not wanted:
         return

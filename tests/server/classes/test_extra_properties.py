@@ -339,9 +339,9 @@ def types_of(client, name):
 
 
 @pytest.mark.parametrize("write", [*WRITES, *UPDATES])
-def test_each_write_keeps_a_text_that_reads_as_a_uuid_or_a_date(client, chunks, write):
+def test_each_write_keeps_a_text_that_reads_as_a_uuid(client, chunks, write):
     parts = [{"n": 1, "old": {"a": MD5}}, {"md5": MD5, "old": {"b": MD5}}]
-    values = {"md5": MD5, "times": [f"{TIME}+00:00"], "file": {"size": 3, "parts": parts}}
+    values = {"md5": MD5, "hashes": [MD5], "file": {"size": 3, "parts": parts}}
     if write in UPDATES:
         client.data_object.create(chunks(uuid=uid(1), text="old", word_count=1))
 
@@ -351,8 +351,7 @@ def test_each_write_keeps_a_text_that_reads_as_a_uuid_or_a_date(client, chunks, 
 
 
 def test_only_a_spelling_that_would_change_makes_a_key_a_text(client, chunks, name):
-    texts = [GUID.upper(), f"{{{GUID}}}", f"urn:uuid:{GUID}", f"{TIME}-00:00", f"{TIME}.120Z", f"{TIME}.0+02:00"]
-    texts += [f"{TIME},5Z", f"{TIME}.1234567891Z"]
+    texts = [GUID.upper(), f"{{{GUID}}}", f"urn:uuid:{GUID}"]
     kinds = dict.fromkeys(texts, "text") | {GUID: "uuid", f"{TIME}Z": "date", f"{TIME}.123+02:00": "date"}
     values = {f"key{n}": text for n, text in enumerate(kinds)}
     objects = {"guid": UUID(MD5), "at": datetime(2027, 1, 2, 10, tzinfo=UTC)}
@@ -365,6 +364,24 @@ def test_only_a_spelling_that_would_change_makes_a_key_a_text(client, chunks, na
     guessed = with_extra_properties(chunks(uuid=uid(2), text="a"), {f"other{n}": text for n, text in enumerate(texts)})
     client.with_options(accept=["auto-schema"]).data_object.create(guessed, chunks)
     assert {*extra_properties(stored(client, chunks, 2)).values()}.isdisjoint(texts)
+
+
+@pytest.mark.parametrize("ending", ["+00:00", ".123Z", ".120Z", ".123450+02:00"])
+def test_a_timestamp_becomes_a_date_whatever_its_digits_are(client, chunks, ending):
+    since = {"path": ["at"], "operator": "GreaterThan", "valueDate": "2027-01-01T00:00:00Z"}
+
+    client.data_object.create(with_extra_properties(chunks(text="a"), {"at": TIME + ending}), chunks)
+
+    (hit,) = client.query.get(chunks).with_all_properties().with_where(since).do()
+    assert datetime.fromisoformat(extra_properties(hit)["at"]) == datetime.fromisoformat(TIME + ending)
+
+
+def test_a_text_property_keeps_the_spelling_of_a_timestamp(client, chunks):
+    client.schema.property.create(chunks, prop("at", "text"))
+
+    client.data_object.create(with_extra_properties(chunks(uuid=uid(1), text="a"), {"at": f"{TIME}+00:00"}), chunks)
+
+    assert extra_properties(stored(client, chunks)) == {"at": f"{TIME}+00:00"}
 
 
 @pytest.mark.parametrize("write", ["create", "batch", "import", "upsert rows"])
