@@ -1,5 +1,6 @@
 """v3 code on a class whose only vector is named `default`, as auto-schema after 1.39.0 and weaviate-client 4 make it."""
 
+from array import array
 from uuid import uuid4
 
 import pytest
@@ -81,6 +82,16 @@ def test_what_was_read_can_be_written(client, name):
 
     assert (copied["vector"], copied["properties"]) == (VECTOR, {"n": 1})
     assert client.data_object.get_by_id(uid(1), class_name=name, with_vector=True)["vector"] == [1, 0]
+
+
+def test_both_columns_may_have_one_vector_in_two_precisions(client, name):
+    row = {"id": uid(1), "n": 1, "vector": [0.1, 0.7], "vectors.default": array("f", [0.1, 0.7]).tolist()}
+
+    client.batch.import_objects([row], name, raise_on_error=True)
+
+    assert client.data_object.get_by_id(uid(1), class_name=name, with_vector=True)["vector"] == pytest.approx(
+        [0.1, 0.7]
+    )
 
 
 def test_settings_reach_its_index(client, name):
