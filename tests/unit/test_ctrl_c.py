@@ -1,6 +1,7 @@
 """Ctrl-C ends a wait although the system does not: on Windows, or if the signal arrives just before the wait."""
 
 import _thread
+import itertools
 import os
 import sys
 import threading
@@ -112,9 +113,31 @@ def test_an_interrupted_export_waits_for_no_restart_and_can_go_on():
         is_down.clear()
 
         assert not any("/ready" in target for target in refused)
-        with pytest.raises(weaviate.UnexpectedStatusCodeException, match="503"):
-            export.to_dicts()
         assert len(export.to_dicts()) == 1
+
+
+@pytest.mark.parametrize("interrupted", [1, 2])
+def test_an_export_loses_no_batch_if_the_interrupt_comes_while_it_starts_a_read(monkeypatch, interrupted):
+    start, calls = threading.Thread.start, itertools.count(1)
+
+    def start_or_interrupt(thread):
+        if thread.name == "weaviate-read" and next(calls) == interrupted:
+            raise KeyboardInterrupt
+        start(thread)
+
+    with weaviate.Client(":memory:") as client:
+        stored = [client.data_object.create({"title": "Tides"}, "Article") for _ in range(3)]
+        monkeypatch.setattr(threading.Thread, "start", start_or_interrupt)
+        with client.data_object.export("Article", batch_size=1, parallel=1, progress=False) as export:
+            position = export.position
+
+            with pytest.raises(KeyboardInterrupt):
+                next(export)
+
+            assert export.position == position
+            uuids = [item["id"] for batch in export for item in batch]
+
+    assert sorted(uuids) == sorted(stored)
 
 
 def test_a_wait_for_standard_input(monkeypatch, tmp_path):

@@ -210,6 +210,7 @@ class Export(BaseExport[T, "BackgroundThreads[UuidRange | None]"]):
         return self
 
     def __next__(self) -> ObjectBatch[T]:
+        ranges, returned, is_closed = self._ranges.idle_copy(), self._returned, self._is_closed
         try:
             while self._read_ahead():
                 batch = self._accept(*self._background.wait())
@@ -217,6 +218,9 @@ class Export(BaseExport[T, "BackgroundThreads[UuidRange | None]"]):
                     return batch
         except KeyboardInterrupt:
             self._reader.patience.give_up()  # or its threads would wait minutes for a restart, for nobody
+            # The interrupt may have dropped a page or kept a read from starting, so a later call reads those again.
+            self._background.cancel()
+            self._ranges, self._returned, self._is_closed = ranges, returned, is_closed
             raise
         raise StopIteration
 

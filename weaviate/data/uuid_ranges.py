@@ -64,6 +64,12 @@ class UuidRanges:
         """The remaining ranges as a string for `UuidRanges(parallel, position)`. None if nothing is left."""
         return ",".join(map(_encode, self._ranges)) or None
 
+    def idle_copy(self) -> UuidRanges:
+        """Return a copy in which no range is being read."""
+        copy = UuidRanges(self._parallel)
+        copy._ranges = [UuidRange(part.start, part.end, part.step) for part in self._ranges]
+        return copy
+
     def take(self) -> UuidRange | None:
         """Mark an idle range as active and return it. Return None if no further read can start now.
 
