@@ -99,8 +99,8 @@ class CellSurvey:
         self.marks: dict[str, Example] = {}
         """The first number with each decimal mark: ".", ",", or "?" for ambiguous."""
         self.date_shapes: dict[DateShape, Example] = {}
-        self._lacks_order = False
         """The first date of each shape."""
+        self._lacks_order = False
         self.list_marks: dict[str, Example] = {}
         """The first list with each separator. "" is for any cell that is not JSON."""
         self.padded: Example | None = None
