@@ -37,7 +37,9 @@ class Function:
     @property
     def original(self):
         found = pkgutil.resolve_name(f"{self.module}:{self.name}")
-        return inspect.unwrap(getattr(found, "fget", None) or getattr(found, "__func__", found))
+        for attribute in ("fget", "func", "__func__"):  # of a property, a cached property, and a class method
+            found = getattr(found, attribute, found)
+        return inspect.unwrap(found)
 
     def clear_cache(self):
         """Make a function with `lru_cache` run again. Its earlier results would hide a mutant."""

@@ -188,9 +188,10 @@ class Embedding(DamagedIndex):
 
 
 @pytest.mark.parametrize("more", [{}, {"scan": "aGk="}], ids=["a text", "beside a hashed blob"])
-def test_computed_vectors_are_written_anew_without_another_embedding(more):
+@pytest.mark.parametrize("error", ["ConnectionError", "ReadTimeout"])
+def test_computed_vectors_are_written_anew_without_another_embedding(more, error):
     server = Embedding()
-    server.cut_next_batch([uid(0), uid(1)])
+    server.cut_next_batch([uid(0), uid(1)], error=error)
     embedded = []
     server.fault = at_batch(server, 3, lambda _: embedded.extend(server.texts))
 

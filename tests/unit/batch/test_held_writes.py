@@ -116,6 +116,15 @@ def test_objects_that_a_list_lacks_are_read_alone_unless_all_shards_answer(Paper
         assert batch.failed_objects == []
 
 
+def test_a_held_write_reads_at_the_consistency_level_of_its_block(client, server, read_papers):
+    papers = read_papers(1)
+
+    with client.batch(consistency_level="ALL") as batch:
+        write_back(batch, papers)
+
+    assert ["consistency_level=ALL" in request.target for request in server.requests if is_read(request)] == [True]
+
+
 def test_a_larger_request_reads_100_objects_at_a_time(client, admin, server, read_papers):
     papers = read_papers(250)
 

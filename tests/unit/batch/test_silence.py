@@ -109,6 +109,22 @@ def test_after_an_unknown_error_only_a_client_without_repairs_trusts_what_it_can
     assert failures(batch) == expected
 
 
+@pytest.mark.parametrize("is_same_request", [False, True], ids=["a later request", "the same request"])
+def test_without_repairs_a_missing_object_ends_the_trust_in_silence(is_same_request):
+    server = Shards("a wording of a later version")
+    connection = connection_over(server)
+    connection.repairs = False
+    batch = Batch(connection).configure(batch_size=100, dynamic=False, callback=None)
+
+    for part in [IDS[:8:2]] if is_same_request else [IDS[:4:2], IDS[4:8:2]]:
+        for uuid in part:
+            batch.add_data_object({}, "Article", uuid)
+        batch.flush()
+        server.may_read = False
+
+    assert failures(batch).keys() == {*IDS[:8:2]}
+
+
 def test_a_tenant_has_one_shard_and_needs_no_look_up(run):
     server = Shards()
 

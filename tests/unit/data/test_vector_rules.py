@@ -166,6 +166,7 @@ def test_whether_a_server_is_sure_to_embed_each_changed_source(rules, patch, rel
         (two_vectors(), holding({"title": None}), []),
         (two_vectors(), holding({"day": DAY}), []),
         (two_vectors(), holding({"new": 3}), []),
+        (two_vectors(), holding({"title": "tides"}), ["body"]),
         (unnamed(), holding({"status": "read"}), []),
         (unnamed(textFields=["title"]), holding({"note": "x"}), [UNNAMED]),
         (unnamed(), holding({}, **TENANT), [UNNAMED]),
@@ -182,6 +183,25 @@ def test_whether_a_server_is_sure_to_embed_each_changed_source(rules, patch, rel
 def test_the_vectors_that_a_server_computes_although_the_patch_changes_none_of_their_sources(rules, patch, needless):
     assert rules.needless_vectors(patch, holding({"title": "tides"}), OLD) == needless
     assert {*rules.needless_vectors(patch, None, OLD)} >= {*needless}
+
+
+def of_module(module):
+    vector = {"vectorizer": module, "moduleConfig": {module: {"vectorizeClassName": False}}}
+    return VectorRules("Memo", {"class": "Memo", "properties": PROPERTIES, **vector})
+
+
+@pytest.mark.parametrize(
+    ("rules", "release", "textless"),
+    [
+        (unnamed(), OLD, {UNNAMED}),
+        (unnamed(), (1, 30, 23), set()),
+        (unnamed(vectorizeClassName=True), OLD, set()),
+        (of_module("multi2vec-clip"), OLD, set()),
+    ],
+    ids=["no text", "a server that embeds empty texts", "the class name", "a model that embeds empty texts"],
+)
+def test_the_vectors_that_an_empty_text_leaves_with_nothing_to_embed(rules, release, textless):
+    assert rules.textless_vectors(holding({"title": ""}), holding({"title": "tides"}), release) == textless
 
 
 @pytest.mark.parametrize(

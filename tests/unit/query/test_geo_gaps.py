@@ -1,10 +1,13 @@
 """Geo filters on a server whose index misses objects. `tests/server/query/test_geo_filters.py` has the real index."""
 
+import re
+from dataclasses import replace
+
 import pytest
 
 import weaviate
-from tests.support.definitions import prop, stored, uid
-from tests.support.filtered_writes import negated
+from tests.support.definitions import prop, rows, stored, uid
+from tests.support.filtered_writes import all_of, negated, where
 from tests.support.stand_ins import URL, DisguisedLocalMode, ScriptedLocalMode, answer
 
 NUMBERS = range(1, 11)
@@ -111,7 +114,7 @@ class OpeningShop(DisguisedLocalMode):
 
 @pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
 @pytest.mark.parametrize(
-    ("version", "where", "kept", "deletes"),
+    ("version", "given", "kept", "deletes"),
     [
         ("1.39.0", negated(UP_TO_FIVE), [1, 2], 2),
         ("1.39.0", UP_TO_FIVE, [2, 9], 1),
@@ -119,10 +122,73 @@ class OpeningShop(DisguisedLocalMode):
     ],
     ids=["negated uuids", "only uuids", "no uuids"],
 )
-def test_a_delete_lists_its_matches_first_only_if_it_could_reach_a_new_place_wrongly(version, where, kept, deletes):
+def test_a_delete_lists_its_matches_first_only_if_it_could_reach_a_new_place_wrongly(version, given, kept, deletes):
     server = OpeningShop(version)
 
-    server.client(query_api="graphql").batch.delete_objects("Shop", where)
+    server.client(query_api="graphql").batch.delete_objects("Shop", given)
 
     assert sorted(stored(server.direct, "Shop")) == [uid(number) for number in kept]
     assert server.deletes == deletes
+
+
+class CrowdedShops(DisguisedLocalMode):
+    """Shop n is n degrees from the center, and the index returns the five nearest. Uuids fall as n grows."""
+
+    def __init__(self):
+        super().__init__()
+        direct = weaviate.Client(":memory:", transport=self.local)
+        properties = [prop("n", "int"), prop("place", "geoCoordinates")]
+        direct.schema.create_class({"class": "Shop", "properties": properties})
+        for n in range(1, 13):
+            direct.data_object.create({"n": n, "place": {"latitude": n, "longitude": 0}}, "Shop", uid(20 - n))
+
+    def script(self, request, send):
+        content = request.content and re.sub(rb"max: ?1150000", b"max:600000", request.content)
+        return super().script(replace(request, content=content), send)
+
+    def query(self, given):
+        return self.client(query_api="graphql").query.get("Shop", "n").with_where(given)
+
+
+UP_TO_TEN = UP_TO_FIVE | {"valueGeoRange": CIRCLE | {"distance": {"max": 1_150_000}}}
+
+
+@pytest.fixture
+def crowded(monkeypatch):
+    monkeypatch.setattr("weaviate._core.server_faults.GEO_MATCHES", 5)
+    return CrowdedShops()
+
+
+def numbers(query):
+    return [row["n"] for row in rows(query)]
+
+
+@pytest.mark.parametrize("size", [1, 2, 3, 4, 20])
+@pytest.mark.parametrize(
+    ("given", "meant"),
+    [(UP_TO_TEN, NUMBERS), (all_of(UP_TO_TEN, where("n", "GreaterThan", 2)), NUMBERS[2:])],
+    ids=["only the area", "another condition"],
+)
+def test_the_pages_of_a_crowded_area_show_each_match_once(crowded, given, meant, size):
+    starts = range(0, len(meant) + size, size)
+
+    pages = [numbers(crowded.query(given).with_offset(start).with_limit(size)) for start in starts]
+
+    assert [len(page) for page in pages] == [len(meant[start : start + size]) for start in starts]
+    assert sorted(n for page in pages for n in page) == [*meant]
+
+
+def test_a_sort_and_a_negation_see_the_whole_of_a_crowded_area(crowded):
+    assert numbers(crowded.query(UP_TO_TEN).with_sort({"path": ["n"], "order": "desc"}).with_limit(2)) == [10, 9]
+    assert sorted(numbers(crowded.query(negated(UP_TO_TEN)))) == [11, 12]
+
+
+def test_a_vector_search_finds_the_nearest_object_of_a_crowded_area(crowded):
+    for n in 1, 9, 12:
+        crowded.client().data_object.update({}, "Shop", uid(20 - n), vector=[n, 1])
+
+    assert numbers(crowded.query(UP_TO_TEN).with_near_vector({"vector": [1, 0]}).with_limit(1)) == [9]
+
+
+def test_a_query_that_the_index_answers_whole_keeps_its_rows(crowded):
+    assert sorted(numbers(crowded.query(UP_TO_FIVE))) == [1, 2, 3, 4, 5]

@@ -1,5 +1,7 @@
 """What it takes to keep a hash in an open key. `test_extra_properties.py` has each write on real servers."""
 
+from uuid import UUID
+
 import pytest
 
 from tests.support.definitions import ONE, stored
@@ -7,7 +9,7 @@ from tests.support.stand_ins import answer
 from tests.unit.write.write_paths import MODULE, Scene
 from weaviate._core.definitions import properties_by_name, section
 from weaviate.classes import with_extra_properties
-from weaviate.exceptions import BatchError
+from weaviate.exceptions import BatchError, UnexpectedStatusCodeException
 
 MD5 = "d41d8cd98f00b204e9800998ecf8427e"
 
@@ -30,7 +32,7 @@ def test_a_vectorizer_skips_the_new_text_but_no_list_with_other_texts(scene):
     scene.other.schema.delete_class("Item")
     scene.other.schema.create_class({"class": "Item", "vectorizer": MODULE})
 
-    scene.client.data_object.create(row(scene, md5=MD5, tags=[MD5, "sea"]), "Item")
+    scene.client.data_object.create(row(scene, md5=MD5, tags=[MD5, "sea"], file={"md5": MD5}), "Item")
 
     settings = {name: section(section(item, "moduleConfig"), MODULE) for name, item in properties(scene).items()}
     assert [name for name in settings if settings[name].get("skip")] == ["md5"]
@@ -65,6 +67,34 @@ def test_a_nested_field_that_has_just_become_a_text_takes_a_hash(scene):
         uuid = scene.client.data_object.create(row(scene, file=file), scene.model)
 
     assert stored(scene.other, "Item")[uuid]["file"] == {"tag": MD5}
+
+
+@pytest.mark.parametrize(
+    ("value", "path"), [(lambda text: text, "file"), (lambda text: {"tag": text}, "file.tag")], ids=["key", "field"]
+)
+def test_a_write_that_a_uuid_would_respell_stores_no_object_and_no_property(scene, value, path):
+    scene.other.data_object.create({"file": value(str(UUID(MD5)))}, "Item")
+    before = scene.state()
+
+    with pytest.raises(ValueError, match=f"has made Item.{path} a uuid"):
+        scene.client.data_object.create(row(scene, file=value(MD5), md5=MD5), scene.model)
+
+    assert scene.state() == before
+
+
+def test_a_new_key_creates_no_class(scene):
+    scene.client.data_object.create(row(scene, md5=MD5), scene.model)
+
+    assert ("POST", "/v1/schema") not in [(each.method, each.target) for each in scene.server.requests]
+
+
+def test_a_write_stops_with_the_error_of_a_server_that_fails_to_create_its_key(scene):
+    scene.server.answers = {"/v1/schema/Item/properties": answer(400)}
+
+    with pytest.raises(UnexpectedStatusCodeException, match="400"):
+        scene.client.data_object.create(row(scene, md5=MD5), scene.model)
+
+    assert list(stored(scene.other, "Item")) == [ONE]
 
 
 def test_a_missing_class_needs_the_typed_class(scene):
