@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, cast
 import orjson
 
 from weaviate._core.arguments import has_rows
+from weaviate._core.objects import REFERENCE_FIELDS, has_unreadable_coordinates
 from weaviate.connect.encoding import encode_json
 from weaviate.types import is_list_or_tuple, is_mapping, is_object
 
@@ -35,6 +36,7 @@ PLACE = 1 << 10  # coordinates with a third field
 ROWS = 1 << 11  # a vector that is a list of lists
 SPELLINGS = 1 << 12  # two keys such as "title" and "Title"
 OPEN_TEXT = 1 << 13  # a row of `with_extra_properties` that has a `RESPELLED` text
+LOOKALIKE = 1 << 14  # a nested object that the server can mistake for coordinates or for a reference
 
 EXACT = 2**53
 """Up to this size, a 64-bit float holds every integer."""
@@ -48,6 +50,7 @@ _IN_JSON = (
     (BIG_INT, re.compile(rb"\d{16}(?<![.\d]\d{16})")),
     (FAR_DATE, re.compile(rb'"(?:0\d|1[0-6]|2[2-9]|[3-9]\d)\d\d-\d\d-\d\dT')),
     (WHOLE_FLOAT, re.compile(rb"\.0[\],}]")),
+    (LOOKALIKE, re.compile(rb'"beacon":')),
 )
 
 # The values don't show these marks. A job sets them, by the columns of its source and the arguments of its call.
@@ -121,18 +124,23 @@ def _marks_of_other(value: Any) -> int:
         return _marks_of_list(cast("list[Any]", value))
     if type(value) is dict:
         fields = cast("dict[str, Any]", value)
-        return marks_of_values(fields.values()) | _marks_of_place(fields)
+        return marks_of_values(fields.values()) | _marks_of_fields(fields)
     if isinstance(value, datetime.date):
         return 0 if 1678 <= value.year < 2262 else FAR_DATE
     if isinstance(value, str):  # of a subclass, such as numpy's or an enum
         return marks_of_values([str.__str__(value)])
     if getattr(getattr(value, "dtype", None), "kind", None) in {"f", "i", "u"} and hasattr(value, "tolist"):
         return marks_of_values([value.tolist()])
-    return _marks_in_json(value) | (_marks_of_place(value) if is_mapping(value) else 0)
+    return _marks_in_json(value) | (_marks_of_fields(value) if is_mapping(value) else 0)
 
 
-def _marks_of_place(fields: Mapping[str, Any]) -> int:
-    return PLACE if len(fields) > 2 and "latitude" in fields else 0
+def _marks_of_fields(fields: Mapping[str, Any]) -> int:
+    marks = LOOKALIKE if "beacon" in fields and fields.keys() - REFERENCE_FIELDS else 0
+    if "latitude" not in fields:
+        return marks
+    if len(fields) > 2:
+        return marks | PLACE
+    return marks | LOOKALIKE if has_unreadable_coordinates(fields) else marks
 
 
 def _marks_in_json(value: Any) -> int:

@@ -30,6 +30,8 @@ RULES: tuple[Rule, ...] = (
     names.ONE_SPELLING,
     values.ROUNDED_INTEGER,
     values.PLACE_FIELDS,
+    values.FALSE_COORDINATES,
+    values.FALSE_REFERENCES,
     values.HASHED_TWICE,
     values.BLANK_TEXT,
     values.FAR_DATE,

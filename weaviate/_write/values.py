@@ -14,6 +14,7 @@ from weaviate._core.definitions import (
     properties_by_name,
     section,
 )
+from weaviate._core.objects import REFERENCE_FIELDS, has_unreadable_coordinates
 from weaviate._core.server_faults import BLANK_TEXT_IN_FILTERS, harmed_by_blank_texts, is_far_date
 from weaviate._core.time_to_live import TimeToLive
 from weaviate._core.tokenization import has_blank_text
@@ -91,6 +92,39 @@ def _refuse_other_fields(target: Target, write: Write) -> Flow[None]:
                 )
 
 
+def _lookalikes(target: Target, write: Write) -> Iterator[tuple[str, Any]]:
+    """Yield the names and JSON values that a server may misread. It tells a stored value's type by its fields.
+
+    https://github.com/weaviate/weaviate/blob/v1.39.0/entities/storobj/enrich_schema_datatypes.go
+    """
+    for name, value in write.values.items():
+        if target.has_server_faults and marks.marks_of_values([value]) & marks.LOOKALIKE:
+            yield name, marks.plain(value)
+
+
+def _refuse_false_coordinates(target: Target, write: Write) -> Flow[None]:
+    for name, value in _lookalikes(target, write):
+        if not (is_object(value) and has_unreadable_coordinates(value)):
+            continue
+        if (yield from target.property_of(name)).get("dataType") in (None, ["object"]):
+            raise Refusal(
+                f"{target.class_name}.{name} has only a latitude and a longitude, and they are not both numbers. "
+                "Weaviate could then neither read nor delete the object. Give numbers, or add a third field"
+            )
+
+
+def _refuse_false_references(target: Target, write: Write) -> Flow[None]:
+    for name, value in _lookalikes(target, write):
+        if not (is_list(value) and all(is_object(each) and isinstance(each.get("beacon"), str) for each in value)):
+            continue
+        lost = {key for each in value for key, field in each.items() if field is not None} - REFERENCE_FIELDS
+        if lost and (yield from target.property_of(name)).get("dataType") in (None, ["object[]"]):
+            raise Refusal(
+                f"Each item of {target.class_name}.{name} has a field 'beacon', so Weaviate would read it as a "
+                f"cross-reference, and lose {min(lost)!r}. Give the field 'beacon' another name"
+            )
+
+
 def is_blob_hash(value: object) -> bool:
     """Return True if the value of a `blobHash` property is a hash, and not a blob."""
     return isinstance(value, str) and re.fullmatch("[0-9a-f]{64}", value) is not None
@@ -113,6 +147,8 @@ def _keep_hashes(target: Target, write: Write) -> Flow[None]:
 
 ROUNDED_INTEGER = Rule("rounded-integer", ALL, marks.BIG_INT, _refuse_rounding)
 PLACE_FIELDS = Rule("erased-values", ALL, marks.PLACE, _refuse_other_fields)
+FALSE_COORDINATES = Rule("", ALL, marks.LOOKALIKE, _refuse_false_coordinates)
+FALSE_REFERENCES = Rule("erased-values", ALL, marks.LOOKALIKE, _refuse_false_references)
 HASHED_TWICE = Rule("hashed-twice", ALL, marks.HASH, _keep_hashes)
 
 

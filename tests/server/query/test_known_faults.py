@@ -587,7 +587,8 @@ def test_an_object_of_latitude_and_longitude_as_texts(client, make_class, check)
     name = make_class(prop("place", "object", nestedProperties=fields))
 
     def can_be_read():
-        client.data_object.create({"place": {"latitude": "52", "longitude": "4"}}, name, uid(1))
+        unguarded = client.with_options(repairs=False)
+        unguarded.data_object.create({"place": {"latitude": "52", "longitude": "4"}}, name, uid(1))
         try:
             return bool(client.with_options(retry=False).data_object.get_by_id(uid(1), class_name=name))
         except weaviate.UnexpectedStatusCodeException:

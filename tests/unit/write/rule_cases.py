@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from typing import Any, NamedTuple
 
 import weaviate
-from tests.support.definitions import ONE
+from tests.support.definitions import ONE, declare, typed
 from tests.unit.write.write_paths import CONTAINERS, ITEM, OBJECTS, OWN, TABLES, TYPED, computed_from, embed
 from weaviate._core.definitions import properties_by_name, without_properties
 from weaviate._write import classes, exported_vectors, imported_rows, names, open_texts, origins, values, vectors
@@ -76,6 +76,10 @@ def has_declared_tokenization(_, result):
     return properties_by_name(result.definition)["codes"]["tokenization"] == "field"
 
 
+def with_nested(name, data_type, **fields):
+    return ITEM | {"properties": [*ITEM["properties"], declare(name, data_type, *typed(**fields))]}
+
+
 CASES = {
     "title beside Title": Case(
         names.ONE_SPELLING,
@@ -86,6 +90,20 @@ CASES = {
     "an integer beyond 2**53": Case(values.ROUNDED_INTEGER, {"count": 2**60 + 1}, "is 1152921504606846977, "),
     "a third field of a place": Case(
         values.PLACE_FIELDS, {"place": {"latitude": 1.5, "longitude": 2.5, "height": 3}}, "height"
+    ),
+    "a nested pair of texts": Case(
+        values.FALSE_COORDINATES,
+        {"spot": {"latitude": "52N", "longitude": "4E"}},
+        "latitude",
+        containers={"dict"},
+        definition=with_nested("spot", "object", latitude="text", longitude="text"),
+    ),
+    "nested objects with a beacon": Case(
+        values.FALSE_REFERENCES,
+        {"pings": [{"beacon": "north", "label": "weak"}]},
+        "lose 'label'",
+        containers={"dict"},
+        definition=with_nested("pings", "object[]", beacon="text", label="text"),
     ),
     "a hash for a blobHash": Case(values.HASHED_TWICE, {"scan": "ab" * 32}, "has a hash in place of its blob"),
     "a blank text in a field": Case(values.BLANK_TEXT, {"codes": ["a-1", ""]}, "Item.codes has a blank text"),

@@ -15,6 +15,7 @@ BIG = 2**60 + 1
 FAR = "9999-12-31T00:00:00Z"
 HASH = "ab" * 32
 PEAK = {"latitude": 1.5, "longitude": 2.5, "height": 3.5}
+PING = {"beacon": "north", "label": "weak"}
 SITE = {
     "class": "Site",
     "properties": [
@@ -23,6 +24,9 @@ SITE = {
         prop("alias", "text", tokenization="field"),
         prop("ranged", "date", indexFilterable=False, indexRangeFilters=True),
         declare("peak", "object", *typed(latitude="number", longitude="number", height="number")),
+        declare("spot", "object", *typed(latitude="text", longitude="text", street="text")),
+        declare("pings", "object[]", *typed(beacon="text", href="text", label="text")),
+        declare("ping", "object", *typed(beacon="text", label="text")),
         declare("box", "object", *typed(label="text", count="int"), declare("lid", "object", *typed(count="int"))),
     ],
 }
@@ -55,6 +59,9 @@ def created_with(server, part):
     [
         ({"box": {"lid": {"count": BIG}}}, r"Site\.box\.lid\.count is"),
         ({"title": "Alp", "place": PEAK}, "would lose 'height'"),
+        ({"peak": {"latitude": 1.5, "longitude": None}}, r"Site\.peak has only a latitude"),
+        ({"ping": PING, "spot": {"latitude": "52N", "longitude": "4E"}}, r"Site\.spot has only a latitude"),
+        ({"ping": PING, "pings": [{"beacon": "east"}, PING]}, r"Site\.pings has a field 'beacon'"),
         ({"code": ""}, "has a blank text"),
         ({"ranged": FAR}, "match this object by chance"),
         ({"scan": HASH}, "a hash in place of its blob"),
@@ -88,6 +95,25 @@ def test_a_nested_object_may_have_more_fields_than_a_place(client):
 
 def test_a_place_may_have_an_empty_third_field(client):
     assert create(client, {"place": PEAK | {"height": None}}) == {"place": {"latitude": 1.5, "longitude": 2.5}}
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        {"ping": PING},
+        {"pings": [PING, {"label": "none"}]},
+        {"pings": [{"beacon": "north", "href": "/north"}], "ping": PING},
+        {"spot": {"latitude": "52N", "longitude": "4E", "street": "Mill Lane"}, "ping": PING},
+        {"spot": {"latitude": "52N"}},
+    ],
+    ids=str,
+)
+def test_a_nested_object_that_the_server_reads_whole_is_stored(client, values):
+    assert create(client, values) == values
+
+
+def test_nested_objects_with_a_beacon_may_have_empty_other_fields(client):
+    assert create(client, {"pings": [PING | {"label": None}]})["pings"][0]["beacon"] == "north"
 
 
 def test_a_text_may_be_a_hash_beside_a_blob(client):
