@@ -116,7 +116,7 @@ def lacking_fields(item: JsonObject, value: Any, as_given: Any) -> set[str]:
 def _lost_fields(row: ImportedRow, item: JsonObject, stored: JsonObject) -> Iterator[str]:
     """Yield the lacking fields that have a stored value. A list that gets shorter may have lost that item instead."""
     new, old = (_fields(item, values.get(item["name"])) for values in (row.values, stored))
-    for path in new.keys() & old.keys() & row.lacking_fields:
+    for path in (new.keys() & old.keys()).intersection(row.lacking_fields):
         if new[path].objects >= old[path].objects and any(map(_is_filled, old[path].values)):
             yield path
 
