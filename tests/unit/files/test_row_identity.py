@@ -170,11 +170,12 @@ def test_a_typed_object_that_was_read_from_another_tenant_is_no_second_copy(book
     assert sorted(each.title for each in books.client.data_object.iterate(Book, tenant="south")) == ["north", "south"]
 
 
-def test_a_dump_is_refused_although_the_import_creates_its_properties(books):
+def test_a_dump_is_refused_each_time_although_the_first_import_creates_its_properties(books):
     books.load([{"id": uid(1), "title": "Tides"}])
 
-    with pytest.raises(ValueError, match="would be stored again"):
-        books.load(books.file("a.csv", f"uuid,title\n{uid(1)},Tides\n"), detect_types=True)
+    for _ in range(2):
+        with pytest.raises(ValueError, match="would be stored again"):
+            books.load(books.file("a.csv", f"uuid,title\n{uid(1)},Tides\n"), detect_types=True)
 
     assert books.column("title") == ["Tides"]
 

@@ -48,7 +48,6 @@ class Destination:
         """The columns that are planned again when they get a value with content."""
         self.renumbers = False
         """True if rows with the same `id` get different uuids, because the user has not named `id` as the key."""
-        self.has_dumped_uuids = False
         self.was_empty = False
         """True if a sample has shown that the class or tenant had no objects."""
         self.spellings: Spellings | None = None
@@ -66,10 +65,6 @@ class Destination:
             self.knows_class = True
             self.may_have_objects = found.may_exist
             self.maker.use_late_class(found.definition)
-
-    def remember_dumped_uuids(self) -> None:
-        """Keep the plan's `has_dumped_uuids`, which ends when the import itself adds the property `uuid`."""
-        self.has_dumped_uuids |= self.plan.has_dumped_uuids
 
     def use_spellings(self, spellings: Spellings, *, was_empty: bool) -> None:
         """Record what a sample of the stored objects has shown."""

@@ -83,7 +83,7 @@ class StoredRows:
     def is_needed(self) -> bool:
         """True if the rows of the newest plan may stand for stored objects that must be read."""
         main = self._job.main
-        may_find_objects = main.reader.uuids.has_key or main.has_dumped_uuids or main.plan.layout.has_instances
+        may_find_objects = main.reader.uuids.has_key or main.plan.has_dumped_uuids or main.plan.layout.has_instances
         return (self._applies and may_find_objects) or self._may_reuse(main)
 
     @property
@@ -108,7 +108,7 @@ class StoredRows:
         layout = job.layout
         if layout.is_cut or layout.is_stream or job.request.has_functions or not self._applies:
             return False
-        if not (job.main.renumbers or job.main.has_dumped_uuids):
+        if not (job.main.renumbers or job.main.plan.has_dumped_uuids):
             return False
         is_short = layout.count is not None and layout.count <= SURVEYED_ROWS
         if is_short and not (path and Path(path).stat().st_size > PART_BYTES):
@@ -287,7 +287,6 @@ class DoubtfulRows:
     def __init__(self, destination: Destination, *, may_erase: bool) -> None:
         self.reader = destination.reader
         self._plan = plan = destination.plan
-        self._has_dumped_uuids = destination.has_dumped_uuids
         self._definition = definition = {} if may_erase else without_dropped_vectors(plan.definition or {})
         self._common_marks = marks.IMPLIED_KEY if destination.renumbers else 0
         if plan.definition is None and not may_erase:  # any row may lack something
@@ -310,7 +309,7 @@ class DoubtfulRows:
         """Yield the rows without a key that come from a dump, or are typed objects that were read."""
         if self._plan.definition is None:
             return
-        if self._has_dumped_uuids:
+        if self._plan.has_dumped_uuids:
             for row in read.part.rows:
                 if row.__class__ is dict and is_uuid(uuid := row.get(DUMPED_UUID)):
                     yield ImportedRow(read_uuid(uuid), {}, None, None, marks.COPY, key_column=DUMPED_UUID)
