@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Generic, NoReturn, cast
 from weaviate._core.arguments import class_name_of
 from weaviate.classes.property import original_of
 from weaviate.classes.property_paths import R, Selectable, first_property
-from weaviate.types import is_mapping
+from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -76,10 +76,11 @@ class Condition(Generic[R]):
 def _operands(where: dict[str, Any], operator: str) -> list[Any]:
     """Return the operands of a filter that has this operator, or else the filter itself.
 
-    A dict without operands stays whole, so that the query rejects it.
+    A dict with other keys, or without a list of operands, stays whole, so that the query checks it.
     """
-    if where.get("operator") == operator and where.get("operands"):
-        return list(where["operands"])
+    operands = where.get("operands")
+    if len(where) == 2 and where.get("operator") == operator and is_list_or_tuple(operands) and operands:
+        return list(operands)
     return [where]
 
 
