@@ -33,7 +33,8 @@ def fill(client: weaviate.Client) -> None:
     for number in range(20, 32):
         create({"place": f"Room {number}", "meters": number / 8}, "Shelf", uuid(number), vector=[number, 1])
     create(_article(), "Article", uuid(10), vector={"title": [1, 0, 0], "body": [0.1, 0.2]})
-    create({"title": "Tides", "wordCount": 9007199254740993}, "Article", uuid(11), vector={"title": [0, 1, 0]})
+    rounding = client.with_options(accept=["rounded-integer"]).data_object
+    rounding.create({"title": "Tides", "wordCount": 9007199254740993}, "Article", uuid(11), vector={"title": [0, 1, 0]})
     create({"title": "", "tags": [], "wordCount": None}, "Article", uuid(12))
     create({"title": "Gone"}, "Article", uuid(13))
     client.data_object.delete(uuid(13), "Article")

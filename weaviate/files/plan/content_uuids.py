@@ -164,7 +164,7 @@ class NumberSpellings:
         """Return the spelling that gives a stored object its uuid, or None if there is none."""
         hashed_names = self._content.hashed_names
         content = {hashed_names.get(name, name): value for name, value in properties.items() if value is not None}
-        whole = [name for name, value in content.items() if _is_whole(value)]
+        whole = _whole_numbers(content)
         fractions: dict[str, type[int | float]] = {
             name: float for name, value in content.items() if type(value) is float
         }
@@ -172,12 +172,12 @@ class NumberSpellings:
         spellings = (fractions | dict(zip(whole, types, strict=True)) for types in combinations)
         for spelling in (*self._seen, *spellings):
             if uuid in self._uuids(_respelled(content, spelling)):
-                return fractions | {name: spelling.get(name, type(content[name])) for name in whole}
+                return fractions | {name: spelling.get(name, kind) for name, kind in whole.items()}
         return None
 
     def uuids(self, content: JsonObject) -> list[str]:
         """Return the uuids of the other spellings of a row's content. For most rows, the list is empty."""
-        whole: Spelling = {name: type(value) for name, value in content.items() if _is_whole(value)}
+        whole = _whole_numbers(content)
         uuids: list[str] = []
         tried: list[Spelling] = [whole]
         for spelling in self._spellings(whole):
@@ -195,6 +195,11 @@ class NumberSpellings:
 
     def _uuids(self, content: JsonObject) -> list[str]:
         return [self._content.uuid(content, name) for name in self._class_names]
+
+
+def _whole_numbers(content: JsonObject) -> Spelling:
+    """Return the type of each whole number of a row."""
+    return {name: int if type(value) is int else float for name, value in content.items() if _is_whole(value)}
 
 
 def _is_whole(value: object) -> bool:
