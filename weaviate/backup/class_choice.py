@@ -268,6 +268,8 @@ def _class_names(given: Any, argument: str, server_version: str) -> list[str]:
                     f"{name!r} in {argument} is no valid pattern: use the characters of a name, the wildcards * and ?, "
                     "and sets such as [A-C] or [^A]"
                 )
+        elif "," in name:  # in `exclude`, it would exclude nothing
+            raise ValueError(f"{name!r} in {argument} is no class name: pass a list with one name in each item")
         elif "[" in name:
             raise ValueError(f"{name!r} in {argument} is no pattern for the server: add * or ?, or name each class")
     return names

@@ -60,7 +60,7 @@ class Permission:
         for name, value in self._given().items():
             if name not in allowed:
                 raise ValueError(f"{self.action} can't be limited by {name}={value!r}: leave it out")
-            if value == "":
+            if name != "other" and not check_type(value, str, name):
                 raise ValueError(f'{name} is empty: give a name, or "*" for all')
 
     def __repr__(self) -> str:

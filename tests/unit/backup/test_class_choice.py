@@ -56,6 +56,7 @@ def requests_of(server, call, *arguments, **options):
         ({"exclude_classes": "[A*"}, "no valid pattern"),
         ({"exclude_classes": "Audit.*"}, "no valid pattern"),
         ({"exclude_classes": "[AB]Log"}, "no pattern for the server"),
+        ({"exclude_classes": "Audit,Secret"}, "one name in each item"),
     ],
 )
 def test_a_choice_that_the_server_would_misread_is_refused_before_a_request(call, choice, message):
