@@ -2,7 +2,7 @@
 
 import pytest
 from graphql import parse
-from hypothesis import given, settings
+from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
 from tests.unit.gql.support import server_decoded
@@ -84,6 +84,7 @@ def outline(query: str):
 @settings(max_examples=60)
 @pytest.mark.each_commit
 def test_a_string_stays_a_string(slot, text):
+    assume(slot != "bm25.properties" or "^" not in text)  # there, only a weight may follow it
     plain, query = TEXT_SLOTS[slot]("k").build(), TEXT_SLOTS[slot](text).build()
 
     assert outline(query) == outline(plain)
