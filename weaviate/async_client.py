@@ -17,9 +17,7 @@ from weaviate.connect.tracebacks import HiddenSecrets
 from weaviate.connect.transport import ThreadTransport
 
 if TYPE_CHECKING:
-    from typing import TypeAlias
-
-    from typing_extensions import TypeIs, TypeVar
+    from typing import TypeAlias, TypeIs, TypeVar
 
     from weaviate.client import ServerArguments
     from weaviate.config import Config

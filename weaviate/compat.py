@@ -31,7 +31,7 @@ Metadata-Version: 2.1
 Name: {NAME}
 Version: {{version}}+typed
 Summary: Replaces weaviate-client {{version}} by weaviate-typed
-Requires-Python: >=3.11
+Requires-Python: >=3.14
 {"".join(f"Requires-Dist: {requirement}{chr(10)}" for requirement in REQUIRES)}"""
 _WHEEL = """\
 Wheel-Version: 1.0

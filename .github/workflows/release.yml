@@ -24,7 +24,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v6 # without a cache, which other runs could have written
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - name: Compare the tag with the version
         shell: python
         run: |

@@ -195,7 +195,7 @@ def _reason(content: bytes) -> str:
     try:
         body = json.loads(content)
         return "; ".join(str(error["message"]) for error in body.get("error") or [body])
-    except (AttributeError, KeyError, TypeError, ValueError, RecursionError):
+    except AttributeError, KeyError, TypeError, ValueError, RecursionError:
         return ""
 
 

@@ -53,7 +53,7 @@ def test_it_names_only_what_is_public():
 def test_the_help_of_a_query_method_shows_real_types(resource, prefix, method, argument):
     shown = pydoc.plain(pydoc.render_doc(getattr(resource, method)))
 
-    assert argument.format(prefix) in shown.replace("'", "")  # before Python 3.14, help puts types in quotes
+    assert argument.format(prefix) in shown.replace("'", "")
     assert "Any" not in shown
 
 

@@ -117,7 +117,7 @@ class Soak:
             finally:
                 self.is_in_call = False
                 signal.setitimer(signal.ITIMER_REAL, 0)
-        except (KeyboardInterrupt, TimeLimitError):
+        except KeyboardInterrupt, TimeLimitError:
             return "interrupted"
 
     async def call_in_task(self):

@@ -187,7 +187,7 @@ class CopyCase:
             query = query.with_tenant(self.tenant)
         try:
             result = query.do()
-        except (WeaviateBaseError, ValueError):
+        except WeaviateBaseError, ValueError:
             return "an error"
         if result.get("errors"):
             return "an error"

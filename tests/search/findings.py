@@ -135,7 +135,7 @@ class Exploration:
         run = Run(case, self.url, self.server, only_last=True, with_local=verdict.outcome == LOCAL)
         try:
             self._finish([run])
-        except (KeyError, NameError, TypeError):  # a step needs a property or a variable that the smaller case lacks
+        except KeyError, NameError, TypeError:  # a step needs a property or a variable that the smaller case lacks
             return None
         last = run.verdicts[-1] if run.verdicts else None
         if last and last.outcome == verdict.outcome and _gist(last.text) == _gist(verdict.text):

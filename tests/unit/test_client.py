@@ -535,7 +535,7 @@ def knows_limit(client):
     """Whether the client's queries have a limit, which those of the fixture have not."""
     try:
         client.query.get("Article", ["title"]).with_limit(1).build()
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         return False
     return True
 

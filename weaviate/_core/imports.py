@@ -52,7 +52,7 @@ def _single_file(name: str) -> str | None:
     """Return the file that `import name` finds, if that is a module and no package."""
     try:
         spec = find_spec(name)
-    except (ImportError, ValueError):  # an import hook refuses the name, or the loaded module has no `__spec__`
+    except ImportError, ValueError:  # an import hook refuses the name, or the loaded module has no `__spec__`
         return None
     if spec is None or not spec.has_location or spec.submodule_search_locations is not None:
         return None

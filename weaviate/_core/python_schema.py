@@ -33,7 +33,7 @@ def load_python_schema(source: str) -> Any:
         raise ValueError(f"{source} can't be loaded: {type(error).__name__}: {error}") from error
     try:
         document: Any = json.loads(json.dumps(value, default=dict))
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         document = None
     if not (is_object(document) or is_list(document)):
         raise ValueError(

@@ -86,7 +86,7 @@ def read_uuid(value: Any) -> str:
     """Return a value from a uuid column as a canonical uuid. Raises `ValueError` if it is not a uuid."""
     try:
         return get_valid_uuid(value.strip() if isinstance(value, str) else value)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         raise ValueError("a uuid, as in the first row") from None
 
 

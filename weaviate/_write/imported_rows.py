@@ -142,7 +142,7 @@ def changed_properties(new: JsonObject, old: JsonObject, definition: JsonObject)
     """Return the properties in which the values of a row differ from the stored ones."""
     try:
         sent = orjson.loads(encode_json(new, "row"))
-    except (TypeError, ValueError):  # the row fails when it is sent
+    except TypeError, ValueError:  # the row fails when it is sent
         return set()
     if sent == old:
         return set()

@@ -64,7 +64,7 @@ def marks_of(values: Mapping[str, Any], vector: Any) -> int:
         may_have_capital = len(values) > 1 and min(values) < "a"  # this test saves the next one for most writes
         if may_have_capital and len(set(map(str.lower, values))) < len(values):
             marks |= SPELLINGS
-    except (RecursionError, TypeError):  # sending the write reports a value that contains itself, or a wrong key
+    except RecursionError, TypeError:  # sending the write reports a value that contains itself, or a wrong key
         return 0
     if vector is not None and _may_have_rows(vector):
         marks |= ROWS
@@ -80,7 +80,7 @@ def marks_of_many(entries: Sequence[tuple[Any, str, Any]]) -> int:
     names = dict.fromkeys(set[str]().union(*rows), False)
     try:
         marks = marks_of(names, None) | marks_of_values(chain.from_iterable(map(dict[str, Any].values, rows)))
-    except (RecursionError, TypeError):
+    except RecursionError, TypeError:
         return ~0
     may_have_rows = any(_may_have_rows(vector) for _, _, vector in entries if vector is not None)
     return marks | ROWS if may_have_rows else marks
@@ -147,7 +147,7 @@ def _marks_in_json(value: Any) -> int:
     """Return the marks of a value of any other type, such as a tuple."""
     try:
         encoded = encode_json([value], "")
-    except (TypeError, ValueError):  # sending it raises the error
+    except TypeError, ValueError:  # sending it raises the error
         return 0
     if encoded == b"[[]]":
         return EMPTY

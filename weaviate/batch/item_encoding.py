@@ -33,8 +33,7 @@ from weaviate.connect.protobuf import encode, encode_struct, encoded_key, varint
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
-
-    from typing_extensions import TypeIs
+    from typing import TypeIs
 
     from weaviate.types import Vector, VectorInput
 

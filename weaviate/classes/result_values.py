@@ -76,7 +76,7 @@ def converted(value: Any, options: list[Any]) -> Any:
             results.append(_as_type(value, option))
         except MismatchError as error:  # of an item
             errors.append(error)
-        except (ArithmeticError, TypeError, ValueError):
+        except ArithmeticError, TypeError, ValueError:
             continue
         else:
             if results[-1] is value:

@@ -8,7 +8,7 @@ import uuid
 from functools import cache, lru_cache, wraps
 from importlib import import_module
 from types import GenericAlias
-from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Literal, Never, cast, overload
+from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Literal, Never, TypedDict, cast, overload
 
 from weaviate.classes.record import properties_of
 
@@ -213,7 +213,6 @@ def _typed_dict(name: str, kind: Any, *, is_row: bool) -> Any:
     Every key is optional, because a query may select only some properties, and an update may change only some.
     A required property can be None only in a row, which nothing checks.
     """
-    extensions: Any = import_module("typing_extensions")  # pydantic installs it, and needs it before Python 3.12
     keys: dict[str, Any] = {}
     for key, item in properties_of(kind).items():
         inner = getattr(item, "kind", None)
@@ -223,6 +222,6 @@ def _typed_dict(name: str, kind: Any, *, is_row: bool) -> Any:
         keys[key] = value if item.is_required and not is_row else value | None
     if name.rstrip("_").endswith("Row"):
         keys |= {"_additional": dict[str, Any], "__typename": str}
-    result = extensions.TypedDict(name, keys, total=False)
+    result = cast("Any", TypedDict)(name, keys, total=False)
     result.__pydantic_config__ = {"extra": "forbid"}
     return result

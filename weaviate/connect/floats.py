@@ -44,7 +44,7 @@ def pack_floats(numbers: Sequence[Any]) -> bytes | None:
         return None
     try:
         packed = _format(len(numbers)).pack(*numbers)
-    except (struct.error, TypeError, OverflowError):
+    except struct.error, TypeError, OverflowError:
         return None
     highest = packed[3::4]  # as in `is_finite`. A search for one byte is much faster than one for several
     if 0x7F in highest or 0xFF in highest:

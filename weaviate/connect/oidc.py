@@ -326,7 +326,7 @@ def _lifetime(expires_in: Any) -> float | None:
         return None
     try:
         seconds = float(expires_in)  # some providers send a string
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
     return seconds if math.isfinite(seconds) and seconds > 0 else None
 

@@ -12,9 +12,9 @@ from weaviate.types import Generic
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
-    from typing import TypeAlias
+    from typing import TypeAlias, TypeVar
 
-    from typing_extensions import TypedDict, TypeVar
+    from typing_extensions import TypedDict
 
     from weaviate.classes.expressions import Condition, Selectable
     from weaviate.data.replication import ConsistencyLevel

@@ -59,7 +59,7 @@ class Writer:
 def _read_note(folder: Path) -> Writer | None:
     try:
         note: Any = json.loads((folder / _NOTE).read_bytes())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     fields = note if is_object(note) else {}
     version, node = fields.get("version"), fields.get("node")

@@ -90,7 +90,7 @@ def newest_tag(url: str) -> str:
         content = response.read()
     try:
         tag = json.loads(content)["tag_name"]
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         tag = None
     if not isinstance(tag, str) or not re.fullmatch(r"v[-.0-9A-Za-z]+", tag):
         raise WeaviateStartUpError(f"{url} does not name the newest release: give EmbeddedOptions a version")

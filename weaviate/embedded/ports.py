@@ -32,7 +32,7 @@ def free_ports(count: int) -> list[int]:
             ports = list(range(first, first + count))
             try:
                 listeners += [held.enter_context(_listen_unless_reserved(port)) for port in ports[1:]]
-            except (OSError, OverflowError):
+            except OSError, OverflowError:
                 continue
             for listener in listeners:
                 _reserve(listener)

@@ -256,7 +256,7 @@ def detached(value: Any) -> Any:
         return value
     try:
         return _copy(value)
-    except (TypeError, RuntimeError):  # it contains itself, or is a tensor with gradients
+    except TypeError, RuntimeError:  # it contains itself, or is a tensor with gradients
         return dict(value) if is_object(value) else value
 
 

@@ -118,7 +118,7 @@ class _Query:
             checker = default_checker("off")
             try:
                 query = QueryDocument(inline_variables(query.ast(), self.variables, self.operation_name, checker))
-            except (GraphQLError, RecursionError):
+            except GraphQLError, RecursionError:
                 pass  # `answer_by_messages` reports the error
             except (QueryTypeError, QueryValueError) as error:
                 return {"errors": [{"locations": [], "message": str(error), "path": None}]}
@@ -170,7 +170,7 @@ def _release(catalog: Catalog) -> Flow[tuple[int, ...]]:
     if not is_current:
         try:
             meta = yield from catalog.learn(read_meta, read_meta())
-        except (ResponseCannotBeDecodedException, UnexpectedStatusCodeException):
+        except ResponseCannotBeDecodedException, UnexpectedStatusCodeException:
             return ()
     return release_numbers(str(meta.get("version") or ""))
 

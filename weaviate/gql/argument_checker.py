@@ -46,9 +46,9 @@ from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
+    from typing import TypeAliasType
 
     from graphql.language import ValueNode
-    from typing_extensions import TypeAliasType
     from weaviate_graphql import arguments
     from weaviate_graphql import types as generated
 
@@ -248,7 +248,7 @@ def from_text(value: Any) -> Any:
     if isinstance(value, str):
         try:
             parsed = json.loads(value)
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             return value
         return value if parsed is None or isinstance(parsed, (str, dict)) else parsed
     if is_list_or_tuple(value):

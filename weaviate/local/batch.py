@@ -174,7 +174,7 @@ def _show_value(value: Any, definition: Mapping[str, Any] | None) -> Any:
         try:
             beacon = classed(parse(str(each["beacon"])), definition).beacon
             shown.append({**{key: inner for key, inner in each.items() if key != "href"}, "beacon": beacon})
-        except (Refusal, KeyError, TypeError):
+        except Refusal, KeyError, TypeError:
             shown.append(each)
     return shown
 

@@ -155,7 +155,7 @@ def _listed_files(folder: Path) -> list[str]:
     """Return all files of a cached revision, from the list that newer versions of huggingface_hub keep, or []."""
     try:
         return list(_settings(folder.parent.parent / "trees" / f"{folder.name}.json")["files"])
-    except (OSError, ValueError, KeyError, TypeError):
+    except OSError, ValueError, KeyError, TypeError:
         return []
 
 

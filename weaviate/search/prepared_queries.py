@@ -188,7 +188,7 @@ def _template(shape: str) -> _Template | None:
     """
     try:
         root, query = Translation(parse(shape, no_location=True)).only_query()
-    except (GraphQLError, WeaviateQueryError):
+    except GraphQLError, WeaviateQueryError:
         return None
     (field,) = root.fields
     # A class name that is not capitalized must be checked in every call, which `Translation` does.

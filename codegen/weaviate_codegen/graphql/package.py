@@ -65,7 +65,7 @@ def known_to(folder: Path, documents: Sequence[Document]) -> list[Document]:
     """
     try:
         text = (folder / "features.py").read_text("utf-8")
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return list(documents)
     versions = text.partition("VERSIONS: ")[2].partition(")")[0]
     return [each for each in documents if f'"{each.version}"' in versions]

@@ -187,7 +187,7 @@ def drawn_leaf(draw, framework, values):
         leaf = Leaf(key, operator, value)
         try:
             framework.translate(framework.filter(leaf))
-        except (ValueError, FilterError):
+        except ValueError, FilterError:
             continue
         if "nan" not in repr(value):  # Python's `in` finds NaN only if it is the same object
             return leaf
@@ -216,7 +216,7 @@ def agreement(framework, leaf, metadata, *, is_match):
     try:
         if framework.own_answer(leaf, metadata) == is_match:
             return "equal"
-    except (TypeError, ArithmeticError, FilterError):
+    except TypeError, ArithmeticError, FilterError:
         return "the framework raises"
     wanted = leaf.value if isinstance(leaf.value, list) else [leaf.value]
     rule = rule_for(metadata.get(leaf.key), wanted, is_range=leaf.operator in RANGES)

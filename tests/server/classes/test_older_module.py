@@ -166,7 +166,7 @@ def edit_and_write(case, client, job):
     try:
         exec(case.edit, {"job": job})
         result = WRITES[case.write](client, job)
-    except (AttributeError, BatchError, TypeError, ValueError):
+    except AttributeError, BatchError, TypeError, ValueError:
         return False
     return result is None or not result.failed
 

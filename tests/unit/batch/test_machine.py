@@ -90,7 +90,7 @@ class Batch(RuleBasedStateMachine):
         """Run the next step. Its outcome reaches the delivery later, when the others may have gone on."""
         try:
             step = continue_(steps)
-        except (StopIteration, KeyboardInterrupt):
+        except StopIteration, KeyboardInterrupt:
             self.queue.put_back(items)
             self.queue.release(items)
             return

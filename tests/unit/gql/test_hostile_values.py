@@ -105,7 +105,7 @@ def test_a_lone_surrogate_is_refused(slot):
 def test_a_name_is_valid_or_refused(slot, name):
     try:
         query = NAME_SLOTS[slot](name).build()
-    except (WeaviateQueryError, ValueError, TypeError):
+    except WeaviateQueryError, ValueError, TypeError:
         return
     parsed = parse(query, no_location=True)
     assert len(parsed.definitions) == 1

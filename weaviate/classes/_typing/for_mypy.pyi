@@ -9,9 +9,8 @@ only through `Variable`, which has no effect inside a list.
 # ruff: noqa: PYI001
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, Generic, Literal, Never, Protocol, TypeAlias, TypedDict, TypeVar
+from typing import Any, Generic, Literal, Never, Protocol, TypeAlias, TypeAliasType, TypedDict, TypeVar
 
-from typing_extensions import TypeAliasType
 from weaviate_graphql.arguments import AdditionalText, AdditionalTypo, Sort
 
 from weaviate.classes._typing.checks import Unchecked, Widens

@@ -5,9 +5,8 @@
 # ruff: noqa: PYI001
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Generic, Never, Protocol, TypeAlias, TypedDict
+from typing import Any, Generic, Never, Protocol, TypeAlias, TypeAliasType, TypedDict, TypeVar
 
-from typing_extensions import TypeAliasType, TypeVar
 from weaviate_graphql.arguments import AdditionalText
 
 from weaviate.classes._typing.checks import Unchecked, Widens

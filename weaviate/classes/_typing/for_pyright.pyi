@@ -16,9 +16,20 @@ An overload can't have both. After the keyword, pyright would infer the keys of 
 # ruff: noqa: PYI001, PYI011
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any, Generic, Literal, LiteralString, Never, Protocol, TypeAlias, TypedDict, overload
+from typing import (
+    Any,
+    Generic,
+    Literal,
+    LiteralString,
+    Never,
+    Protocol,
+    TypeAlias,
+    TypeAliasType,
+    TypedDict,
+    TypeVar,
+    overload,
+)
 
-from typing_extensions import TypeAliasType, TypeVar
 from weaviate_graphql.arguments import AdditionalTypo, Operands, Values
 
 from weaviate.classes._typing.checks import Method, Unchecked, Widens

@@ -10,9 +10,7 @@ Their names are in the message for a forgotten `do()`. The clauses that select m
 # pyright: reportOverlappingOverload=false, reportGeneralTypeIssues=false
 # ruff: noqa: PYI001
 
-from typing import Generic, Protocol, TypeAlias
-
-from typing_extensions import TypeVar
+from typing import Generic, Protocol, TypeAlias, TypeVar
 
 from weaviate.aio.typed_queries import AsyncTypedGet
 from weaviate.classes._typing.by_checker import HasOwner

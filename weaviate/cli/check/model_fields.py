@@ -357,7 +357,7 @@ class ModelCheck:
             elif keyword.arg in {"uuid", "vector", "rename", "columns", "schema", None}:
                 try:
                     options[keyword.arg] = ast.literal_eval(node)
-                except (TypeError, ValueError):
+                except TypeError, ValueError:
                     return {}
         if options.keys() & {"schema", None}:
             return {}
@@ -372,7 +372,7 @@ class ModelCheck:
             names = ColumnNames(list(row), known, roles, edits.found_paths, is_file=False)
             stored = [name for name in row if not (names.is_excluded(name) or edits.has_path_into(name))]
             kept = [name for name in stored if not (names.may_be_uuid(name) or names.vectors_of(name))]
-        except (AttributeError, TypeError, ValueError):  # the call itself reports a wrong option
+        except AttributeError, TypeError, ValueError:  # the call itself reports a wrong option
             return {}
         return {found: row[name] for name in kept if (found := names.property_of(name))}
 

@@ -388,7 +388,7 @@ def _cells_of(path: Path) -> dict[int, str]:
         texts = {number: "".join(cell["source"]) for number, cell in cells if cell["cell_type"] == "code"}
     except (OSError, SyntaxError, ValueError) as error:
         raise UnreadableError(str(error)) from None
-    except (LookupError, TypeError):
+    except LookupError, TypeError:
         raise UnreadableError("it has no cells of a notebook") from None
     # Other magics for a whole cell, such as %%bash, hold no Python.
     return {number: text for number, text in texts.items() if not re.match(r"\s*%%(?!time|capture)", text)}

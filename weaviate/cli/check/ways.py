@@ -198,7 +198,7 @@ def all_ways(goal: Goal, follow: Callable[[Way], object], before: Sequence[Way] 
         try:
             found = _round(goal, followed, follow)
             causes = causes_of([way.traces for way in found])
-        except (TooLongError, RecursionError):  # also if a value contains itself, or imports form a cycle
+        except TooLongError, RecursionError:  # also if a value contains itself, or imports form a cycle
             break
         ways = found
         causes |= {need for way in ways for cause in causes for need in way.needs.get(cause, ())}

@@ -68,7 +68,7 @@ class ContentUuids:
         """
         try:
             text = encode_json(sorted(content.items()), "properties").decode()
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             encode_json(content, "properties")  # raises the same error, but with the name of the property
             raise
         return derived_uuid(text, f"{class_name or self._class_name}/{self._tenant or ''}/")

@@ -445,7 +445,7 @@ def _list_test(kinds: tuple[type, ...]) -> Callable[[str], bool]:
             return False
         try:
             items: Any = read_structure(cell)
-        except (ValueError, SyntaxError, RecursionError, MemoryError):
+        except ValueError, SyntaxError, RecursionError, MemoryError:
             return False
         if not (is_list(items) and all(type(item) in kinds for item in items)):
             return False

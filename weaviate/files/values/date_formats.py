@@ -117,7 +117,7 @@ def is_date_format(form: str) -> bool:
     moment = datetime.datetime(2001, 2, 3, 4, 5, 6, tzinfo=datetime.UTC)
     try:
         return "%" in form and datetime.datetime.strptime(moment.strftime(form), form).year == moment.year  # noqa: DTZ007
-    except (ValueError, re.error):
+    except ValueError, re.error:
         return False
 
 

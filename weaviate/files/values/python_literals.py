@@ -9,7 +9,7 @@ from __future__ import annotations
 import ast
 import re
 from io import StringIO
-from tokenize import ERRORTOKEN, NAME, NUMBER, STRING, TokenError, TokenInfo, generate_tokens
+from tokenize import NAME, NUMBER, STRING, TokenError, TokenInfo, generate_tokens
 from typing import Any
 
 _NAMES = frozenset({"True", "False", "None", "set"})
@@ -23,7 +23,7 @@ def read_literal(text: str) -> Any:
     """Parse a Python literal, with or without commas. Raises `ValueError` or `SyntaxError` for other text."""
     try:
         return ast.literal_eval(_with_commas(text))
-    except (TokenError, TypeError):  # TypeError: a list as a key, or in a set
+    except TokenError, TypeError:  # TypeError: a list as a key, or in a set
         raise ValueError(text) from None
 
 
@@ -39,7 +39,7 @@ def _with_commas(text: str) -> str:
         if not _may_be_in_literal(token):
             raise ValueError(text)
         if token.start == end_of_number and (token.type == NUMBER or token.string == "-"):
-            raise ValueError(text)  # `10-20` is not two numbers, and neither is `01`, which Python 3.11 splits
+            raise ValueError(text)  # `10-20` is not two numbers
         end_of_number = token.end if token.type == NUMBER else None
         is_item = token.type in {NAME, NUMBER, STRING}
         if follows_item and (is_item or token.string in {"[", "{", "-", "..."}):
@@ -50,11 +50,9 @@ def _with_commas(text: str) -> str:
 
 
 def _may_be_in_literal(token: TokenInfo) -> bool:
-    """Return False for a token that no literal has. From Python 3.12 on, even reading on in an f-string may warn."""
+    """Return False for a token that no literal has. Even reading on in an f-string may warn."""
     if token.type == NAME:
         return token.string in _NAMES
-    if token.type == ERRORTOKEN:  # Python 3.11 goes on after a quote that is not closed in its line
-        return False
     return token.type == NUMBER or {"f", "t"}.isdisjoint(_prefix(token.string))
 
 

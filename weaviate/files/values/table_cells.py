@@ -113,7 +113,7 @@ def column_values(column: Any) -> list[Any]:
         column = _in_microseconds(column)
     try:
         values: list[Any] = column.to_pylist(maps_as_pydicts="strict")
-    except (ValueError, OverflowError, KeyError):
+    except ValueError, OverflowError, KeyError:
         values = [_read_value(value) for value in column]
     return [plain_value(value) for value in values]
 

@@ -126,7 +126,7 @@ def _blob(value: Any, place: str) -> str:
     """Check that a value is a base64 string that is not empty, and return it unchanged."""
     try:
         valid = isinstance(value, str) and bool(base64.b64decode(value, validate=True))
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         valid = False
     if not valid:
         raise _wrong_type(place, "base64 data that is not empty", value)

@@ -14,9 +14,7 @@ from weaviate.local.exchange import Refusal
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
-    FloatArray = array[float]  # pyright: ignore[reportIndexIssue]
-else:
-    FloatArray = array  # it takes no type argument before Python 3.12
+FloatArray = array[float]
 
 FEW = 32
 """Vectors with up to this many numbers are formatted without numpy, which is slow to import."""
