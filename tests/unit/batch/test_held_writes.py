@@ -315,4 +315,6 @@ def test_tasks_read_with_their_own_credentials(admin, server, read_papers):
     asyncio.run(main())
 
     reads = [request for request in server.requests if is_read(request)]
-    assert [dict(request.headers)["authorization"] for request in reads] == [uid(0), uid(1)]
+    targets = {dict(request.headers)["authorization"]: request.target for request in reads}
+    assert len(reads) == 2
+    assert all(uuid in targets[uuid] for uuid in (uid(0), uid(1)))  # the tasks may read in any order

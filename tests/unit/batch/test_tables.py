@@ -300,10 +300,3 @@ def test_polars_before_its_first_arrow_stream():
     frame = Frame(pl.DataFrame({"title": ["Tides"], "tags": [["sea", "moon"]], "at": [NOON]}))
 
     assert properties(frame) == [{"title": "Tides", "tags": ["sea", "moon"], "at": "2024-05-01T12:00:00+00:00"}]
-
-
-def test_pyarrow_that_is_too_old(monkeypatch):
-    monkeypatch.setattr(pa, "__version__", "17.0.0")
-
-    with pytest.raises(ImportError, match=r"need pyarrow 20 or newer: pip install .* Version 17.0.0 is installed"):
-        properties(pa.table({"title": ["Tides"]}))

@@ -68,7 +68,8 @@ class RowOrigins:
 
     def check_loaded(self, part: Part, *, is_cut: bool = False) -> None:
         """Raise `FileError` if rows that a program has loaded would be merged. `is_cut` is True for a stream."""
-        rows = () if part.shard else part.originals or part.rows  # `check_file` gets the others
+        is_routed = part.shard and self._is_command  # a command stores such rows where they came from
+        rows = () if is_routed else part.originals or part.rows
         self.check_objects(dumped_shards([row for row in rows if is_object(row) and "properties" not in row]))
         shards = set(filter(None, map(shard_of, rows))) - self._shards
         if not shards:

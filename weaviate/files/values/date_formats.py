@@ -116,7 +116,10 @@ def is_date_format(form: str) -> bool:
     """Return True if `strptime` accepts a format, and finds a year with it."""
     moment = datetime.datetime(2001, 2, 3, 4, 5, 6, tzinfo=datetime.UTC)
     try:
-        return "%" in form and datetime.datetime.strptime(moment.strftime(form), form).year == moment.year  # noqa: DTZ007
+        text = moment.strftime(form)
+        # `strptime` warns of a day without a year. 2007 has the same weekdays, so only a year can change the text.
+        has_year = text != moment.replace(year=2007).strftime(form)
+        return has_year and datetime.datetime.strptime(text, form).year == moment.year  # noqa: DTZ007
     except ValueError, re.error:
         return False
 

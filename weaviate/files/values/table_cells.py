@@ -15,7 +15,6 @@ from weaviate._core.imports import optional_package
 from weaviate._core.objects import Base64, ColumnVector
 from weaviate.files.values.empty_values import MAX_DEPTH
 from weaviate.types import is_list_or_tuple, is_object
-from weaviate.version import install_command
 
 if TYPE_CHECKING:
     from weaviate.types import JsonObject
@@ -150,13 +149,8 @@ class _UnreadableValue:
 
 
 def arrow_module(name: str) -> Any:
-    """Import pyarrow or one of its modules. Raises `ImportError` if it is missing or too old."""
-    module = optional_package(name, "a table or Parquet file")
-    version = optional_package("pyarrow").__version__
-    if int(version.partition(".")[0]) < 20:
-        needed = f"tables and Parquet files need pyarrow 20 or newer: {install_command('arrow')}"
-        raise ImportError(f"{needed}. Version {version} is installed")
-    return module
+    """Import pyarrow or one of its modules. Raises `ImportError` if it is missing."""
+    return optional_package(name, "a table or Parquet file")
 
 
 def plain_value(value: Any) -> Any:

@@ -73,7 +73,7 @@ def _cosine_distances(
         norms[unknown] = np.sqrt(np.einsum("ij,ij->i", fresh, fresh))
     lengths = norms * np.float32(np.sqrt(query @ query))
     found = np.where(lengths > 0, 1 - matrix @ query / np.where(lengths > 0, lengths, 1), 1)
-    return np.maximum(found, 0).astype(np.float32)
+    return np.asarray(np.maximum(found, 0), np.float32)
 
 
 def multi_vector_distances(vectors: Sequence[array[float]], query: MultiVector) -> list[float]:
