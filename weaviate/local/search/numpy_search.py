@@ -37,7 +37,8 @@ def nearest(
         kept = found <= within
         found, documents = found[kept], documents[kept]
     if 0 < limit < len(found):
-        kept = found <= np.partition(found, limit - 1)[limit - 1]
+        last: NDArray[np.float32] = np.partition(found, limit - 1)[limit - 1 : limit]
+        kept = np.less_equal(found, last)
         found, documents = found[kept], documents[kept]
     order = np.lexsort((documents, found))[:limit]
     return list(zip(documents[order].tolist(), found[order].tolist(), strict=True))
