@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, cast
 import orjson
 
 from weaviate._core.arguments import has_rows
-from weaviate._core.objects import REFERENCE_FIELDS, has_unreadable_coordinates
+from weaviate._core.objects import fields_beside_beacon, has_unreadable_coordinates
 from weaviate.connect.encoding import encode_json
 from weaviate.types import is_list_or_tuple, is_mapping, is_object
 
@@ -135,7 +135,7 @@ def _marks_of_other(value: Any) -> int:
 
 
 def _marks_of_fields(fields: Mapping[str, Any]) -> int:
-    marks = LOOKALIKE if "beacon" in fields and fields.keys() - REFERENCE_FIELDS else 0
+    marks = LOOKALIKE if "beacon" in fields and fields_beside_beacon(fields) else 0
     if "latitude" not in fields:
         return marks
     if len(fields) > 2:

@@ -14,7 +14,7 @@ from weaviate._core.definitions import (
     properties_by_name,
     section,
 )
-from weaviate._core.objects import REFERENCE_FIELDS, has_unreadable_coordinates
+from weaviate._core.objects import fields_beside_beacon, has_unreadable_coordinates
 from weaviate._core.server_faults import BLANK_TEXT_IN_FILTERS, harmed_by_blank_texts, is_far_date
 from weaviate._core.time_to_live import TimeToLive
 from weaviate._core.tokenization import has_blank_text
@@ -117,7 +117,7 @@ def _refuse_false_references(target: Target, write: Write) -> Flow[None]:
     for name, value in _lookalikes(target, write):
         if not (is_list(value) and all(is_object(each) and isinstance(each.get("beacon"), str) for each in value)):
             continue
-        lost = {key for each in value for key, field in each.items() if field is not None} - REFERENCE_FIELDS
+        lost = {field for each in value for field in fields_beside_beacon(each)}
         if lost and (yield from target.property_of(name)).get("dataType") in (None, ["object[]"]):
             raise Refusal(
                 f"Each item of {target.class_name}.{name} has a field 'beacon', so Weaviate would read it as a "
@@ -147,8 +147,8 @@ def _keep_hashes(target: Target, write: Write) -> Flow[None]:
 
 ROUNDED_INTEGER = Rule("rounded-integer", ALL, marks.BIG_INT, _refuse_rounding)
 PLACE_FIELDS = Rule("erased-values", ALL, marks.PLACE, _refuse_other_fields)
-FALSE_COORDINATES = Rule("", ALL, marks.LOOKALIKE, _refuse_false_coordinates)
-FALSE_REFERENCES = Rule("erased-values", ALL, marks.LOOKALIKE, _refuse_false_references)
+FALSE_COORDINATES = Rule("", {*ALL, "copy"}, marks.LOOKALIKE, _refuse_false_coordinates)
+FALSE_REFERENCES = Rule("", {*ALL, "copy"}, marks.LOOKALIKE, _refuse_false_references)
 HASHED_TWICE = Rule("hashed-twice", ALL, marks.HASH, _keep_hashes)
 
 

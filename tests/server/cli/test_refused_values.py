@@ -1,12 +1,14 @@
 """The commands refuse values that would harm an index of a real server, and name the option that accepts them."""
 
 import json
+import warnings
 
 import pytest
 
 import weaviate
-from tests.support.definitions import ONE, TWO, prop, stored, typed
+from tests.support.definitions import ONE, TWO, declare, prop, stored, typed
 from weaviate.cli.command_line import main
+from weaviate.exceptions import MigrationError
 
 pytestmark = pytest.mark.starts_server("1.39")
 
@@ -73,6 +75,40 @@ def test_a_schema_change_stops_before_it_indexes_a_blank_text(url, tmp_path, cap
     assert main(command) == 1
     assert "If you mean it, use --accept blank-text" in capsys.readouterr().err
     assert (main([*command, "--accept", "blank-text"]), offers(url)) == (0, {ONE: {"value": value}})
+
+
+@pytest.mark.parametrize(
+    ("item", "value"),
+    [
+        (declare("value", "object", *typed(latitude="text", longitude="text")), {"latitude": "1", "longitude": "2"}),
+        (declare("value", "object[]", *typed(beacon="text", label="text")), [{"beacon": "north", "label": "weak"}]),
+    ],
+)
+def test_a_copy_leaves_out_a_nested_object_that_its_target_would_misread(url, item, value, tmp_path):
+    path = str(tmp_path / "offers.db")
+    with weaviate.Client(path=path) as local, warnings.catch_warnings(action="ignore"):
+        local.schema.create_class({"class": "RefusedOffer", "properties": [item]})
+        local.data_object.create({"value": value}, "RefusedOffer", ONE)
+        local.data_object.create({}, "RefusedOffer", TWO)
+
+    assert (main(["copy", "--from", path, "--to", url]), offers(url)) == (1, {TWO: {}})
+
+
+def test_a_schema_change_keeps_the_third_field_that_makes_a_pair_of_texts_readable(url):
+    pair = typed(latitude="text", longitude="text")
+    spot = declare("spot", "object", *pair, prop("street", "text"))
+    options = {"accept": ["writers"], "alias": False}
+    with weaviate.Client(url) as client:
+        client.schema.create_class({"class": "RefusedOffer", "properties": [spot, prop("old", "int")]})
+        client.data_object.create({"spot": {"latitude": "1", "longitude": "2", "street": None}}, "RefusedOffer", ONE)
+        before = offers(url)
+
+        client.schema.apply({"class": "RefusedOffer", "properties": [spot]}, drop=["RefusedOffer.old"], **options)
+        without_street = {"class": "RefusedOffer", "properties": [declare("spot", "object", *pair)]}
+        with pytest.raises(MigrationError, match="RefusedOffer is unchanged"):
+            client.schema.apply(without_street, drop=["RefusedOffer.spot.street"], **options)
+
+    assert offers(url) == before
 
 
 def test_a_rejected_row_keeps_its_content_uuid_however_the_batch_has_encoded_its_numbers(url, tmp_path):

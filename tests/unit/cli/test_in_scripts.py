@@ -78,6 +78,16 @@ def test_a_failed_export_keeps_the_file_behind_a_symbolic_link(command):
 
 
 @has_unix_files
+def test_an_import_refuses_a_named_pipe_before_it_waits_for_it(command):
+    os.mkfifo("rows.jsonl")
+
+    done = command("import", "rows.jsonl", "--class", "Note", "--url", "rows.db")
+
+    assert done.status != 0
+    assert "rows.jsonl is a pipe" in done.err
+
+
+@has_unix_files
 @pytest.mark.parametrize("out", ["pipe.jsonl", "link.jsonl"])
 def test_an_export_writes_to_a_named_pipe_and_does_not_replace_it(command, out):
     os.mkfifo("pipe.jsonl")

@@ -62,6 +62,7 @@ def created_with(server, part):
         ({"peak": {"latitude": 1.5, "longitude": None}}, r"Site\.peak has only a latitude"),
         ({"ping": PING, "spot": {"latitude": "52N", "longitude": "4E"}}, r"Site\.spot has only a latitude"),
         ({"ping": PING, "pings": [{"beacon": "east"}, PING]}, r"Site\.pings has a field 'beacon'"),
+        ({"pings": [{"beacon": "north", "href": "/north"}]}, "lose 'href'"),
         ({"code": ""}, "has a blank text"),
         ({"ranged": FAR}, "match this object by chance"),
         ({"scan": HASH}, "a hash in place of its blob"),
@@ -102,7 +103,7 @@ def test_a_place_may_have_an_empty_third_field(client):
     [
         {"ping": PING},
         {"pings": [PING, {"label": "none"}]},
-        {"pings": [{"beacon": "north", "href": "/north"}], "ping": PING},
+        {"pings": [{"beacon": "north", "href": f"/v1/objects/Site/{ONE}"}], "ping": PING},
         {"spot": {"latitude": "52N", "longitude": "4E", "street": "Mill Lane"}, "ping": PING},
         {"spot": {"latitude": "52N"}},
     ],

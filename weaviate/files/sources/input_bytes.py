@@ -79,6 +79,8 @@ class InputFile:
 
 def open_input(path: str) -> InputFile:
     """Return the `InputFile` for a path. The path "-" means standard input."""
+    if Path(path).is_fifo():
+        raise FileError(f"{path} is a pipe, which can be read only once: send it to standard input, and import -")
     if path != STANDARD_INPUT:
         return InputFile(path)
     return _RedirectedInput() if stat.S_ISREG(os.fstat(sys.stdin.fileno()).st_mode) else _PipedInput()
