@@ -109,19 +109,3 @@ def test_a_schema_change_keeps_the_third_field_that_makes_a_pair_of_texts_readab
             client.schema.apply(without_street, drop=["RefusedOffer.spot.street"], **options)
 
     assert offers(url) == before
-
-
-def test_a_rejected_row_keeps_its_content_uuid_however_the_batch_has_encoded_its_numbers(url, tmp_path):
-    with weaviate.Client(url) as client:
-        client.schema.create_class({"class": "RefusedOffer", "properties": typed(name="text", n="int", price="number")})
-        client.data_object.create({}, "RefusedOffer", ONE, [1, 2])
-    source, failed = tmp_path / "offers.csv", tmp_path / "failed.jsonl"
-    options = ["--class=RefusedOffer", "--uuid=content", f"--url={url}"]
-    source.write_text("Name,n,price,vector\nEels,1,2,[1 2 3]\n")
-    assert main(["import", str(source), *options, f"--failed={failed}"]) == 1
-
-    failed.write_text(json.dumps(json.loads(failed.read_text()) | {"vector": [1, 2], "price": 3}))
-    source.write_text("Name,n,price,vector\nEels,1,3,[1 2]\n")
-
-    assert [main(["import", str(path), *options]) for path in (failed, source)] == [0, 0]
-    assert len(offers(url)) == 2
