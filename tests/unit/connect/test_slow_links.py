@@ -132,11 +132,15 @@ def slow_down_name_lookups(patch, seconds):
 
 
 @pytest.mark.stress
-def test_a_blocking_name_lookup_may_take_longer_than_the_connect_timeout(monkeypatch):
+@both_clients
+def test_a_slow_name_lookup_needs_a_longer_startup_period(connect, monkeypatch):
     with Loopback(like_weaviate) as server, monkeypatch.context() as patch:
-        slow_down_name_lookups(patch, 5)
+        slow_down_name_lookups(patch, 4)
+        url = f"http://localhost:{server.port}"
 
-        blocking_client(f"http://localhost:{server.port}", KEY)
+        with pytest.raises(weaviate.WeaviateStartUpError, match="startup_period sets how long"):
+            connect(url, KEY)
+        connect(url, KEY, startup_period=20)
 
     assert paths(server) == ["ready", "meta"]
 
