@@ -61,7 +61,8 @@ def test_the_plots_are_those_of_the_recorded_runs(path, tmp_path):
 
     recorded_runs.draw(run, tmp_path / "run.svg")
 
-    assert (tmp_path / "run.svg").read_text() == path.read_text()
+    clip_id = re.compile(r"\bp[0-9a-f]{10}\b")  # a hash of floats, whose last digits depend on the version of numpy
+    assert clip_id.sub("", (tmp_path / "run.svg").read_text()) == clip_id.sub("", path.read_text())
 
 
 def test_the_costs_of_workarounds_are_those_of_the_recorded_run():
@@ -77,7 +78,7 @@ def test_the_tables_are_those_of_the_recorded_run(path):
     page = (recorded_runs.ROOT / path).read_text("utf-8")
 
     assert recorded_runs.with_figures(page, run) == page
-    assert recorded_runs.with_figures(page.replace("| count |", "| outdated |"), run) == page
+    assert recorded_runs.with_figures(page.replace("| 10 rows |", "| outdated |"), run) == page
 
 
 def test_the_ratios_of_pages_are_those_of_the_recorded_run():

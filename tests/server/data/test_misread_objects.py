@@ -36,6 +36,7 @@ def test_an_object_that_only_resembles_one_comes_back_whole(client, make_class, 
     assert stored(client, name) == {ONE: values}
 
 
+@pytest.mark.since("1.30")
 def test_an_empty_third_field_makes_a_pair_of_texts_readable(client, make_class):
     name = make_class(SPOT)
 

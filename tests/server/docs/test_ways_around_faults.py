@@ -141,7 +141,7 @@ def test_an_instant_is_one_group_and_one_value_if_dates_are_in_utc(client, make_
 def test_nested_objects_keep_their_fields_if_none_is_named_beacon(client, make_class):
     def class_with(field):
         name = make_class(declare("buoys", "object[]", prop(field, "text"), prop("depth", "int")))
-        fill(client, name, [{"buoys": [{field: "north", "depth": 12}]}])
+        fill(client.with_options(repairs=False), name, [{"buoys": [{field: "north", "depth": 12}]}])
         return name
 
     with_beacon, with_signal = class_with("beacon"), class_with("signal")

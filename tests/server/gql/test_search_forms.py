@@ -158,7 +158,6 @@ def test_an_aggregate_with_two_vectors_for_one_target_is_refused_without_a_panic
     assert "panic" not in error["message"].lower()
 
 
-@pytest.mark.not_on("reopened", reason="this form gets GraphQL, where local mode has no query profile")
 def test_a_typed_query_has_a_profile_and_checks_its_vectors(client, name, tmp_path):
     model = getattr(generated_module(tmp_path / "form_models.py", {"classes": [client.schema.get(name)]}), name)
 
