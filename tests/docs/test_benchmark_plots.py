@@ -78,7 +78,7 @@ def test_the_tables_are_those_of_the_recorded_run(path):
     page = (recorded_runs.ROOT / path).read_text("utf-8")
 
     assert recorded_runs.with_figures(page, run) == page
-    assert recorded_runs.with_figures(page.replace("| 10 rows |", "| outdated |"), run) == page
+    assert recorded_runs.with_figures(page.replace("| count |", "| outdated |", 1), run) == page
 
 
 def test_the_ratios_of_pages_are_those_of_the_recorded_run():

@@ -235,7 +235,7 @@ TESTS_THAT_WARN = """
 import warnings
 
 def test_ours(weaviate_local):
-    weaviate_local.schema.create_class({"class": "Article", "vectorIndexConfg": {}})
+    weaviate_local.schema.create_class({"class": "Article", "lighthouse": {}})
 
 def test_another_library():
     warnings.warn("from another library", UserWarning)
@@ -254,4 +254,4 @@ def test_the_line_of_the_guide_to_testing_raises_our_warnings_and_no_others(tmp_
     assert "1 failed, 1 passed" in finished.stdout, finished.stdout + finished.stderr
     assert "FAILED test_warn.py::test_ours" in finished.stdout
     assert "WeaviateWarning: " in finished.stdout
-    assert "vectorIndexConfg" in finished.stdout
+    assert "lighthouse" in finished.stdout
