@@ -149,7 +149,8 @@ def embed_with_cache(cache, environment, pooling=None):
     model = f"ModelVectorizer('tests/words', pooling={pooling!r})"
     program = f"from weaviate.local import ModelVectorizer; print({model}.vector('sea bread'))"
     places = {"HF_HOME": str(cache), "HF_HUB_CACHE": str(cache), "HF_HUB_DISABLE_TELEMETRY": "1"}
-    return run_python("-c", program, env=os.environ | places | environment)
+    timeout = {"HF_HUB_ETAG_TIMEOUT": "60"}  # the stand-in is on this machine, whatever the environment says
+    return run_python("-c", program, env=os.environ | places | timeout | environment)
 
 
 @pytest.mark.tools

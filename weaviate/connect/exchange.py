@@ -27,6 +27,9 @@ if TYPE_CHECKING:
 _AFTER_THE_LIBRARY = 0.01
 """The seconds by which our timer follows those of the library, whose errors tell whether the request was sent."""
 
+_LONGEST_CONNECT = 86_400.0
+"""httpcore2 waits for a connection with a selector, which raises `OverflowError` for more than 24 days."""
+
 
 class Exchange:
     """Sends a request, collects its response within the limits of size and time, and converts errors.
@@ -55,7 +58,12 @@ class Exchange:
     def timeouts(self) -> dict[str, float | None]:
         """Return the seconds for each wait, as the extension "timeout" has them."""
         wait = shortest(self.deadline.read, self.deadline.remaining())
-        return {"connect": shortest(self.deadline.connect, wait), "read": wait, "write": wait, "pool": wait}
+        return {"connect": self.connect_timeout(wait), "read": wait, "write": wait, "pool": wait}
+
+    def connect_timeout(self, limit: float | None) -> float | None:
+        """Return the seconds to wait for a connection, which are at most `limit`."""
+        seconds = shortest(self.deadline.connect, limit)
+        return seconds and min(seconds, _LONGEST_CONNECT)
 
     def run(self, send: Callable[[Any], Any], encoded: Any) -> Response:
         """Pass `encoded`, a request of the library, to `send`, and read the response that it returns."""

@@ -23,7 +23,6 @@ import httpx2
 
 from weaviate.connect.exchange import Exchange
 from weaviate.connect.retry import SLOW_SECONDS
-from weaviate.connect.transport import shortest
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
 if TYPE_CHECKING:
@@ -70,7 +69,7 @@ class WatchedExchange(Exchange):
 
     def timeouts(self) -> dict[str, float | None]:
         """Return the seconds for each wait. A short read timeout does not shorten the connect timeout."""
-        return super().timeouts() | {"connect": shortest(self.deadline.connect, self.deadline.remaining())}
+        return super().timeouts() | {"connect": self.connect_timeout(self.deadline.remaining())}
 
     def content(self) -> httpx2.ByteStream | _Upload:
         """Return the body of the request as a stream."""

@@ -145,6 +145,14 @@ def test_a_slow_name_lookup_needs_a_longer_startup_period(connect, monkeypatch):
     assert paths(server) == ["ready", "meta"]
 
 
+@both_clients
+def test_the_longest_timeout_is_no_overflow(connect):
+    with Loopback(like_weaviate) as server:
+        connect(f"http://127.0.0.1:{server.port}", KEY, timeout_config=10**9, startup_period=None)
+
+    assert paths(server) == ["meta"]
+
+
 def test_a_short_read_timeout_does_not_shorten_the_connect_timeout(kind, monkeypatch):
     with Loopback(silence) as server, monkeypatch.context() as patch:
         slow_down_name_lookups(patch, 0.2)
