@@ -95,7 +95,7 @@ def check_sorts(query, matches):
     assert [post.words for post in page.copy().with_sort(Post.words.desc()).do()] == longest[:20]
     assert [post.due for post in page.copy().with_sort(Post.due.asc()).do()] == oldest[:20]
     assert [post.due for post in page.copy().with_sort(Post.due.desc()).do()] == newest[:20]
-    assert [post.due for post in query.copy().with_sort(Post.due.desc()).do()] == newest[:100]
+    assert [post.due for post in query.copy().with_sort(Post.due.desc()).do()] == newest
 
 
 def check_readers(client, where, matches):
@@ -110,16 +110,13 @@ def check_readers(client, where, matches):
 def test_everyday_calls_are_right_without_a_warning(client, size, has_range_indexes):
     posts = fill(client, size, has_range_indexes=has_range_indexes)
 
-    for name, (where, is_match) in FILTERS.items():
+    for where, is_match in FILTERS.values():
         query = client.query.get(Post).with_where(where)
         matches = [post for post in posts if is_match(post)]
         check_pages_and_searches(query, matches)
         check_sorts(query, matches)
         check_readers(client, where, matches)
-        # Without a limit, a server picks other matches of a range or a prefix, and local mode says so.
-        is_range = name in {"range", "prefix"}
-        if not is_range or len(matches) <= 100:
-            check_some(query.do(), matches, 100)
+        assert slugs(query.do()) == slugs(matches)
         check_some(query.with_limit(2).do(), matches, 2)
 
 
