@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import section
-from weaviate._query.conditions import listed
+from weaviate._query.conditions import listed, lone_range, read_whole
 from weaviate._query.look_ups import UUID, LookUps, NoAnswerError
 from weaviate._query.staged_query import StagedQuery
 from weaviate._query.workaround import Workaround
@@ -38,6 +38,9 @@ class AllMatches(Workaround[StagedQuery, JsonObject]):
         for _, request in lists:
             if request.calls_models:
                 yield from self._limit_above_matches(request, DEFAULT_LIMIT + 1)
+        if self.server.connection.apis.is_local_mode and any(_is_unsorted_range(request) for _, request in lists):
+            # Local mode would warn that a server fills the first answer with other matches. But a full one is dropped.
+            query = query.with_requests(_with_whole_range, self.name)
         answer: JsonObject = yield query
         if answer.get("errors"):
             return answer
@@ -69,6 +72,14 @@ class AllMatches(Workaround[StagedQuery, JsonObject]):
 
 def _is_list(request: ClassRequest) -> bool:
     return request.kind == "Get" and request.arguments.keys() <= _OF_LISTS
+
+
+def _is_unsorted_range(request: ClassRequest) -> bool:
+    return _is_list(request) and not request.keys and lone_range(request.where) is not None
+
+
+def _with_whole_range(request: ClassRequest) -> ClassRequest:
+    return request.changed(where=read_whole(request.where or {})) if _is_unsorted_range(request) else request
 
 
 def _rows_in(answer: JsonObject, root_key: str, request: ClassRequest) -> list[JsonObject]:
