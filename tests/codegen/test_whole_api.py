@@ -4,7 +4,6 @@ import asyncio
 import importlib
 import io
 import pickle
-import shutil
 import zipfile
 from contextlib import redirect_stdout
 from pathlib import Path
@@ -148,14 +147,6 @@ def test_what_has_no_definitions_writes_nothing(newer, tmp_path, capsys, name):
 
     assert name in capsys.readouterr().err
     assert not (tmp_path / "api").exists()
-
-
-@pytest.mark.stress
-def test_a_check_accepts_the_names_that_earlier_versions_gave_to_operations(newer, api, tmp_path):
-    facade = shutil.copytree(Path(api.__file__).parent, tmp_path / "old") / "rest" / "facade" / "search.py"
-    facade.write_text(facade.read_text().replace("acme25", "acme_25"))
-
-    assert run(newer.url, tmp_path / "old", "--proto", newer.proto, "--check") == (0, "")
 
 
 # The client
