@@ -293,7 +293,6 @@ def matches_by_source(drawn, node, stored, *, selects=True):
 @pytest.mark.parametrize("seed", SEEDS)
 def test_llama_index_searches_lists_and_deletes_by_one_rule_for_doc_id(client, class_name, seed):
     draw = random.Random(seed)
-    framework = LlamaIndex(client, class_name)
     nodes = [
         TextNode(
             id_=str(number),
@@ -306,6 +305,9 @@ def test_llama_index_searches_lists_and_deletes_by_one_rule_for_doc_id(client, c
     stored = {node.ref_doc_id for node in nodes}
 
     for _ in range(FILTERS):
+        # A new class, because among many deleted copies of its vectors, an hnsw index can miss the living ones.
+        client.schema.delete_class(class_name)
+        framework = LlamaIndex(client, class_name)
         framework.store.add(nodes)
         drawn = drawn_source_filter(draw)
         expected = [node.node_id for node in nodes if matches_by_source(drawn, node, stored)]
