@@ -58,7 +58,7 @@ def main() -> None:
     parser.add_argument("--expired", default="0,15000", help="numbers of expired objects, separated by commas")
     parser.add_argument("--range-index", action="store_true", help="set indexRangeFilters on the date")
     options = parser.parse_args()
-    release = servers.newest_release(options.version)
+    release = servers.release_for(options.version)
     if release is None:
         sys.exit(f"there is no binary of Weaviate {options.version}: scripts/servers downloads it")
     with tempfile.TemporaryDirectory() as folder, ExitStack() as running:

@@ -39,7 +39,7 @@ with weaviate.connect_to_local(port={port}, grpc_port={grpc_port}, skip_init_che
 
 def main() -> None:
     """Start a server, fill it, and print a row for each way to read it."""
-    release = servers.newest_release("1.39")
+    release = servers.release_for("1.39")
     if release is None:
         sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
     (grpc_port,) = free_ports(1)

@@ -170,7 +170,7 @@ def main() -> None:
     parser.add_argument("--version", default="1.39", help="the server's version")
     parser.add_argument("--sizes", default="24000", help="numbers of objects, separated by commas")
     options = parser.parse_args()
-    release = servers.newest_release(options.version)
+    release = servers.release_for(options.version)
     if release is None:
         sys.exit(f"there is no binary of Weaviate {options.version}: scripts/servers downloads it")
     warnings.simplefilter("ignore")  # a delete without a class name is deprecated, and plain requests may be wrong

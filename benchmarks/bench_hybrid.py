@@ -33,7 +33,7 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=15)
     parser.add_argument("--depths", default=",".join(map(str, DEPTHS)), help="some of 100,1000,10000")
     options = parser.parse_args()
-    release = servers.newest_release(options.version)
+    release = servers.release_for(options.version)
     if release is None:
         sys.exit(f"there is no binary of Weaviate {options.version}: scripts/servers downloads it")
     depths = [int(depth) for depth in options.depths.split(",")]

@@ -127,7 +127,7 @@ def main() -> None:
     parser.add_argument("--sizes", default="24000,240000", help="numbers of objects, separated by commas")
     parser.add_argument("--rounds", type=int, default=9, help="how often each query is timed")
     options = parser.parse_args()
-    release = servers.newest_release("1.39")
+    release = servers.release_for("1.39")
     if release is None:
         sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
     queries = {name: query for name, query in QUERIES.items() if re.search(options.pattern, name)}

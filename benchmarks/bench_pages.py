@@ -57,7 +57,7 @@ QUERIES = (
 
 def main(pattern: str = "") -> None:
     """Print a table for each distance, with the works whose names match a pattern."""
-    release = servers.newest_release("1.39")
+    release = servers.release_for("1.39")
     if release is None:
         sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
     queries = [query for query in QUERIES if re.search(pattern, query.name)]

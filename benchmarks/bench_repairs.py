@@ -127,7 +127,7 @@ def main() -> None:
     parser.add_argument("--version", default=servers.NEWEST, help="the server's version, by default the newest")
     parser.add_argument("--sizes", default="30000,300000", help="numbers of objects, separated by commas")
     options = parser.parse_args()
-    release = servers.newest_release(options.version)
+    release = servers.release_for(options.version)
     if release is None:
         sys.exit(f"there is no binary of Weaviate {options.version}: scripts/servers downloads it")
     warnings.simplefilter("ignore", UserWarning)  # the client warns of expensive sorts

@@ -141,7 +141,7 @@ def print_tables(tables: Sequence[Table], pattern: str = "") -> None:
 
 def measure_table(table: Table) -> tuple[str, list[list[str]]]:
     """Measure the works of a table on a server of their own, and return the title and the rows."""
-    release = servers.newest_release("1.39")
+    release = servers.release_for("1.39")
     if release is None:
         sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
     with server(release, table) as (client, address), workers(table.clients, address) as clients:

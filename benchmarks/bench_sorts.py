@@ -54,7 +54,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description="Measure sorted pages in classes of several sizes.")
     parser.add_argument("--sizes", default="30000,300000", help="numbers of objects, separated by commas")
     sizes = sorted(int(size) for size in parser.parse_args().sizes.split(","))
-    release = servers.newest_release("1.39")
+    release = servers.release_for("1.39")
     if release is None:
         sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
     with server(release, TABLE) as (client, address), workers(TABLE.clients, address) as clients:

@@ -35,7 +35,7 @@ def main() -> None:
     parser.add_argument("--frameworks", default=",".join(FRAMEWORKS))
     parser.add_argument("--rounds", type=int, default=9)
     options = parser.parse_args()
-    release = servers.newest_release(options.version)
+    release = servers.release_for(options.version)
     if release is None:
         sys.exit(f"there is no binary of Weaviate {options.version}: scripts/servers downloads it")
     pythons = {"ours": environment("bench"), "official": environment("official-stores")}

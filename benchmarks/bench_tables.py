@@ -26,7 +26,7 @@ ROWS, DIMENSIONS, ROUNDS = 5000, 768, 5
 
 def main() -> None:
     """Start a server, and print a row for each form."""
-    release = servers.newest_release("1.39")
+    release = servers.release_for("1.39")
     if release is None:
         sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
     with tempfile.TemporaryDirectory() as folder:

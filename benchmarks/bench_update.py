@@ -48,7 +48,7 @@ subprocess.run(["ps", "-o", "rss=", "-p", str(os.getpid())], check=True)
 
 def main() -> None:
     """Start a server, and print a row for each client. A tenth of the objects shows whether memory grows."""
-    release = servers.newest_release("1.39")
+    release = servers.release_for("1.39")
     if release is None:
         sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
     tenth = OBJECTS // 10

@@ -5,12 +5,12 @@ import pytest
 
 from tests.gateway import users
 from tests.gateway.process import gateway_process
-from tests.support.servers import NEWEST_CACHED
+from tests.support.servers import NEWEST
 
 
-@pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.starts_server(NEWEST)
 def test_nobody_learns_the_names_that_another_user_may_see(server):
-    upstream = server(NEWEST_CACHED, users.SETTINGS).url
+    upstream = server(NEWEST, users.SETTINGS).url
     users.create(upstream)
 
     with gateway_process(upstream) as (_, port), httpx.Client(timeout=60) as client:

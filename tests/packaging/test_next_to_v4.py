@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.paths import ROOT
-from tests.support.servers import NEWEST_CACHED
+from tests.support.servers import NEWEST
 from tests.support.web_servers import free_port
 
 PYTHON = ROOT / ".venv-beside" / "bin" / "python"
@@ -86,17 +86,17 @@ def test_both_clients_on_the_local_server(run_tests, tmp_path):
 def without_graphql(server):
     """The URL and the gRPC port of a real server."""
     grpc_port = str(free_port())
-    return server(NEWEST_CACHED, {"DISABLE_GRAPHQL": "true", "GRPC_PORT": grpc_port}).url, grpc_port
+    return server(NEWEST, {"DISABLE_GRAPHQL": "true", "GRPC_PORT": grpc_port}).url, grpc_port
 
 
-@pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.starts_server(NEWEST)
 def test_both_clients_on_a_server_without_graphql(run_tests, without_graphql):
     url, grpc_port = without_graphql
 
     assert "passed" in run_tests(*ON_ANY_SERVER, WEAVIATE_PORTS=f"{url.rpartition(':')[2]} {grpc_port}")
 
 
-@pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.starts_server(NEWEST)
 def test_the_official_client_needs_one_port_of_a_server_behind_the_gateway(run_tests, without_graphql):
     with command("gateway", "--upstream", without_graphql[0]) as ports:
         assert "passed" in run_tests("check_official_client.py", WEAVIATE_PORTS=ports)

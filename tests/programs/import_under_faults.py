@@ -22,7 +22,7 @@ from typing import TYPE_CHECKING, Any
 import weaviate
 from tests.server.combinations.workbench import messages
 from tests.support.indexes import assert_searchable, missed_by_search
-from tests.support.servers import newest_release, options
+from tests.support.servers import options, release_for
 from weaviate.embedded import EmbeddedDB
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.util import generate_uuid5
@@ -48,7 +48,7 @@ class FragileServer:
     """A server on one port and one data folder, which can be killed and started again."""
 
     def __init__(self, version: str, folder: Path) -> None:
-        release = newest_release(version)
+        release = release_for(version)
         if release is None:
             sys.exit(f"server {version}: no binary")
         self._database = EmbeddedDB(options(release, folder))

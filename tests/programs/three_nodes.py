@@ -47,7 +47,7 @@ class ThreeNodes:
     """
 
     def __init__(self, version, folder, offset=0, settings=None):
-        pattern = f"weaviate-v{servers.newest_release(version)}-*"
+        pattern = f"weaviate-v{servers.release_for(version)}-*"
         self.binary = next(path for path in Path(servers.DEFAULT_BINARY_PATH).glob(pattern) if os.access(path, os.X_OK))
         self.folder, self.processes = Path(folder), {}
         self.ports = [Ports.free() if offset is None else Ports.fixed(node, offset) for node in NODES]

@@ -9,7 +9,7 @@ import weaviate
 from tests.programs.explore import compare, explored
 from tests.search import library, modules
 from tests.search.comparison import Server
-from tests.support.servers import NEWEST, NEWEST_CACHED
+from tests.support.servers import NEWEST
 from tests.support.stand_ins import exchange_with
 from weaviate.exceptions import UnexpectedStatusCodeException
 
@@ -111,7 +111,7 @@ def test_graphql_needs_a_limit_for_relative_scores_within_a_distance(filled, lim
     assert compare(filled, query) == outcome
 
 
-@pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.starts_server(NEWEST)
 def test_queries_go_on_while_the_server_switches_its_apis(server, tmp_path):
     settings = tmp_path / "settings.yaml"
     settings.write_text("disable_graphql: false")
@@ -120,7 +120,7 @@ def test_queries_go_on_while_the_server_switches_its_apis(server, tmp_path):
         "RUNTIME_OVERRIDES_PATH": str(settings),
         "RUNTIME_OVERRIDES_LOAD_INTERVAL": "20ms",
     }
-    url = server(NEWEST_CACHED, environment).url
+    url = server(NEWEST, environment).url
 
     with ExitStack() as clients:
         client, *each = (
@@ -138,9 +138,9 @@ def test_queries_go_on_while_the_server_switches_its_apis(server, tmp_path):
             assert client.query.raw(QUERY) == expected
 
 
-@pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.starts_server(NEWEST)
 def test_replies_and_batches_that_are_too_large_for_a_message_are_split(server):
-    url = server(NEWEST_CACHED, {"DISABLE_GRAPHQL": "true", "GRPC_MAX_MESSAGE_SIZE": "100000"}).url
+    url = server(NEWEST, {"DISABLE_GRAPHQL": "true", "GRPC_MAX_MESSAGE_SIZE": "100000"}).url
 
     with weaviate.Client(url) as client:
         with client.batch(batch_size=200, dynamic=False, raise_on_error=True) as batch:

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Literal
 
 from tests.support import local_mode, servers
-from tests.support.servers import CLOUD_SETTINGS, FIRST_WITHOUT_GRAPHQL, NEWEST, NEWEST_CACHED, ONLY
+from tests.support.servers import CLOUD_SETTINGS, FIRST_WITHOUT_GRAPHQL, NEWEST, ONLY
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -61,11 +61,9 @@ TABLE = (
     BackEnd("1.37",                      "1.37",             "older", "blocking", {}),
     BackEnd("1.39",                      "1.39",             "newer", "blocking", {}),
     BackEnd(NEWEST,                      NEWEST,             "newer", "blocking", {}),
-    BackEnd("1.39_without_graphql",      "1.39",             "newer", "blocking", NO_GRAPHQL),
     BackEnd(f"{NEWEST}_without_graphql", NEWEST,             "newer", "blocking", NO_GRAPHQL),
     BackEnd("1.39",                      "1.39",             "newer", "asyncio",  {}),
     BackEnd(NEWEST,                      NEWEST,             "newer", "asyncio",  {}),
-    BackEnd("1.39_cloud",                "1.39",             "newer", "blocking", CLOUD_SETTINGS),
     BackEnd(f"{NEWEST}_cloud",           NEWEST,             "newer", "blocking", CLOUD_SETTINGS),
     BackEnd("memory",                    local_mode.VERSION, "local", "blocking", {}),
     BackEnd("file",                      local_mode.VERSION, "local", "blocking", {}),
@@ -122,11 +120,8 @@ def _admits(test: pytest.Function, row: BackEnd) -> bool:
     # The two clients differ in the same way on every version, so the newest one is enough.
     if row.is_asyncio:
         return row.version == versions[-1] and row.version >= "1.39"
-    # One server without GraphQL is enough too. It needs a binary, or that API would go untested.
-    if row.env == NO_GRAPHQL:
-        return row.version == max((each for each in versions if each <= NEWEST_CACHED), default=None)
     if row.env == CLOUD_SETTINGS:
-        return row.version == NEWEST_CACHED and NEWEST in versions and _suits_cloud(test)
+        return _suits_cloud(test)
     # 1.39 is too much like the newest version to repeat a slow test.
     if row.version == "1.39" and NEWEST != "1.39" and NEWEST in versions:
         return not _is_slow(test)

@@ -29,7 +29,7 @@ from tests.support.expiring_classes import (
     typed,
     uuid_of,
 )
-from tests.support.servers import NEWEST, NEWEST_CACHED, since
+from tests.support.servers import NEWEST, since
 from tests.support.stand_ins import ScriptedLocalMode
 from weaviate.connect.transport import Response
 from weaviate.exceptions import BatchError, ObjectAlreadyExistsException
@@ -327,9 +327,9 @@ def test_the_date_of_a_proxy_removes_nothing(admin, url):
 
 
 @pytest.mark.parametrize("api", ["graphql", "search"])
-@pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.starts_server(NEWEST)
 def test_the_clock_of_the_gateway_hides_nothing(server, api):
-    url = server(NEWEST_CACHED, env=NO_CLEAN_UP | {"DISABLE_GRAPHQL": "true"}).url
+    url = server(NEWEST, env=NO_CLEAN_UP | {"DISABLE_GRAPHQL": "true"}).url
 
     with gateway_process(url, ahead=2 * DAY) as (_, port):
         config = weaviate.Config(query_api=api)

@@ -14,7 +14,7 @@ import weaviate
 from tests.server.text_model import vectors_of
 from tests.support.back_ends import NO_GRAPHQL
 from tests.support.blocking_facade import blocking_client
-from tests.support.servers import NEWEST_CACHED, WITHOUT_GRAPHQL
+from tests.support.servers import NEWEST, WITHOUT_GRAPHQL
 from tests.support.stand_ins import AsyncTransport
 from tests.support.tools import generated_module
 from weaviate.connect.encoding import ServerUrl
@@ -24,7 +24,7 @@ from weaviate.local import LocalTransport
 MEMORY = ":memory:"
 
 on_real_servers = pytest.mark.parametrize(
-    ("version", "env"), [("1.39", {}), (NEWEST_CACHED, NO_GRAPHQL)], ids=["1.39", WITHOUT_GRAPHQL]
+    ("version", "env"), [("1.39", {}), (NEWEST, NO_GRAPHQL)], ids=["1.39", WITHOUT_GRAPHQL]
 )
 
 

@@ -12,7 +12,7 @@ from tests.search import modules
 from tests.server.connect.rag_program import run
 from tests.support.definitions import stored, typed
 from tests.support.indexes import assert_searchable
-from tests.support.servers import NEWEST_CACHED
+from tests.support.servers import NEWEST
 from tests.support.web_servers import free_port
 
 pytestmark = [pytest.mark.tools, pytest.mark.skipif(not shutil.which("nginx"), reason="nginx is not installed")]
@@ -46,15 +46,15 @@ def nginx(upstream, rule, folder):
 
 
 @pytest.mark.parametrize("passed", RULES)
-@pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.starts_server(NEWEST)
 def test_a_v3_program_imports_searches_reranks_and_generates(server, providers, passed, tmp_path):
     address, calls = providers
     settings = modules.environment(address)
     config = weaviate.Config(query_api="graphql")
-    with weaviate.Client(server(NEWEST_CACHED, settings).url, additional_config=config) as client:
+    with weaviate.Client(server(NEWEST, settings).url, additional_config=config) as client:
         calls.clear()
         expected, expected_calls = run(client, address), Counter(calls)
-    upstream = server(NEWEST_CACHED, settings | {"DISABLE_GRAPHQL": "true"}).url
+    upstream = server(NEWEST, settings | {"DISABLE_GRAPHQL": "true"}).url
 
     with nginx(upstream, RULES[passed], tmp_path) as url, weaviate.Client(url, startup_period=30) as client:
         calls.clear()

@@ -8,9 +8,9 @@ import pytest
 
 import weaviate
 from tests.support.definitions import typed, uid
-from tests.support.servers import NEWEST_CACHED
+from tests.support.servers import NEWEST
 
-pytestmark = [pytest.mark.starts_server(NEWEST_CACHED), pytest.mark.parametrize("query_api", ["graphql", "search"])]
+pytestmark = [pytest.mark.starts_server(NEWEST), pytest.mark.parametrize("query_api", ["graphql", "search"])]
 
 COUNT, SEARCHES, THREADS = 1000, 100, 40
 ROWS = [{"id": uid(number), "title": f"tide {number}", "number": number} for number in range(1, COUNT + 1)]
@@ -19,7 +19,7 @@ ALL = {"path": ["number"], "operator": "GreaterThan", "valueInt": 0}
 
 @pytest.fixture(scope="module")
 def url(server):
-    url = server(NEWEST_CACHED, env={"MAXIMUM_CONCURRENT_GET_REQUESTS": "6"}).url
+    url = server(NEWEST, env={"MAXIMUM_CONCURRENT_GET_REQUESTS": "6"}).url
     with weaviate.Client(url) as client:
         for name in "Tide", "Wave":
             client.schema.create_class({"class": name, "properties": typed(title="text", number="int")})

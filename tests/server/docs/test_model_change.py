@@ -8,7 +8,7 @@ import weaviate
 from tests.docs import projects
 from tests.server.docs.model_change import create_articles, follow_section, serving_vectors, start_project
 from tests.server.text_model import MODULE
-from tests.support.servers import NEWEST_CACHED
+from tests.support.servers import NEWEST
 from tests.support.tools import run_python
 from tests.typing import checkers
 from weaviate.local import HashingVectorizer, serve
@@ -57,9 +57,9 @@ def test_own_vectors_in_local_mode(tmp_path):
     check_types(tmp_path, "schema.py", "fill.py", "compare.py", "last_writer.py")
 
 
-@pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.starts_server(NEWEST)
 def test_own_vectors_on_a_server(server, tmp_path):
-    check_own_vectors(tmp_path, server(NEWEST_CACHED, WITHOUT_GRAPHQL).url)
+    check_own_vectors(tmp_path, server(NEWEST, WITHOUT_GRAPHQL).url)
 
 
 def test_a_module_embeds_each_article_once(tmp_path):
@@ -100,13 +100,11 @@ def test_a_local_file(tmp_path):
     check_types(tmp_path, "try_file.py")
 
 
-@pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.starts_server(NEWEST)
 def test_a_copy_of_a_file_names_the_way_to_the_vectors_of_the_server(server, tmp_path):
     embed_again = change_a_file(tmp_path)
     with serving_vectors(NEW_MODEL) as model:
-        url = server(
-            NEWEST_CACHED, {**WITHOUT_GRAPHQL, "ENABLE_MODULES": MODULE, "TRANSFORMERS_INFERENCE_API": model}
-        ).url
+        url = server(NEWEST, {**WITHOUT_GRAPHQL, "ENABLE_MODULES": MODULE, "TRANSFORMERS_INFERENCE_API": model}).url
 
         command = "-m", "weaviate", "copy", "--from", tmp_path / "articles.db", "--to", url
         copied = run_python(*command, check=False)

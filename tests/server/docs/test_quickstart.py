@@ -91,9 +91,9 @@ def test_the_tour_spares_another_class_of_the_same_name():
         assert client.data_object.exists(uuid, "QuickstartArticle")
 
 
-@pytest.mark.starts_server(servers.NEWEST_CACHED)
+@pytest.mark.starts_server(servers.NEWEST)
 def test_the_tour_logs_in_with_a_key_that_it_does_not_show(server, monkeypatch):
-    url = server(servers.NEWEST_CACHED, env=servers.CLOUD_SETTINGS).url
+    url = server(servers.NEWEST, env=servers.CLOUD_SETTINGS).url
     monkeypatch.setenv("TOUR_KEY", servers.CLOUD_KEY)
 
     refused, finished = tour(url), tour(url, "--api-key-env", "TOUR_KEY")

@@ -9,7 +9,7 @@ from tests.docs import projects
 from tests.search import modules
 from tests.support.pages import blocks, provide_library
 from tests.support.paths import ROOT
-from tests.support.servers import NEWEST_CACHED
+from tests.support.servers import NEWEST
 from tests.support.tools import run_python
 
 pytestmark = pytest.mark.tools
@@ -19,7 +19,7 @@ SERVERS = [
     pytest.param(version, settings, marks=pytest.mark.starts_server(version), id=name)
     for name, version, settings in [
         ("1.39", "1.39", {}),
-        ("without_graphql", NEWEST_CACHED, {"DISABLE_GRAPHQL": "true"}),
+        ("without_graphql", NEWEST, {"DISABLE_GRAPHQL": "true"}),
     ]
 ]
 

@@ -17,7 +17,7 @@ from gql.dsl import DSLQuery, DSLSchema, dsl_gql
 from gql.transport.httpx import HTTPXTransport
 
 from tests.support.paths import ROOT
-from tests.support.servers import NEWEST_CACHED
+from tests.support.servers import NEWEST
 from tests.support.v3_programs import run_with_version_3
 from tests.support.web_servers import free_port
 
@@ -49,7 +49,7 @@ def gateway_for(upstream: str) -> Iterator[tuple[subprocess.Popen[str], str]]:
 @pytest.fixture(scope="module")
 def url(server: ServerFactory) -> Iterator[str]:
     """A gateway to a server that no other test uses."""
-    with gateway_for(server(NEWEST_CACHED, {"DISABLE_GRAPHQL": "true", "CLUSTER_HOSTNAME": "gateway"}).url) as (_, url):
+    with gateway_for(server(NEWEST, {"DISABLE_GRAPHQL": "true", "CLUSTER_HOSTNAME": "gateway"}).url) as (_, url):
         yield url
 
 
@@ -66,7 +66,7 @@ def library(url: str) -> Iterator[httpx.Client]:
         client.delete("/v1/schema/Book")
 
 
-@pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.starts_server(NEWEST)
 @pytest.mark.each_commit
 def test_plain_http(library: httpx.Client) -> None:
     nearest = {"query": "{Get {Book(nearVector: {vector: [2, 1]}, limit: 1) {title}}}"}
@@ -80,7 +80,7 @@ def test_plain_http(library: httpx.Client) -> None:
     assert library.get("/v1/schema/Nothing").status_code == 404
 
 
-@pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.starts_server(NEWEST)
 def test_variables_of_all_types_apply(library: httpx.Client) -> None:
     library.post("/v1/schema/Book/properties", json={"name": "isbn", "dataType": ["text"]})
     text = """query ($where: GetObjectsBookWhereInpObj!, $after: String) {
@@ -95,7 +95,7 @@ def test_variables_of_all_types_apply(library: httpx.Client) -> None:
     assert "$where has no value" in missing.json()["errors"][0]["message"]
 
 
-@pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.starts_server(NEWEST)
 def test_many_queries_at_once(library: httpx.Client) -> None:
     query = {"query": '{Get {Book(where: {path: "title", operator: Equal, valueText: "Tides"}) {title}}}'}
 
@@ -105,7 +105,7 @@ def test_many_queries_at_once(library: httpx.Client) -> None:
     assert answers == [{"data": {"Get": {"Book": [{"title": "Tides"}]}}}] * 40
 
 
-@pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.starts_server(NEWEST)
 def test_a_gql_client_fetches_the_schema(library: httpx.Client) -> None:
     transport = HTTPXTransport(f"{library.base_url}/v1/graphql")
 
@@ -121,7 +121,7 @@ def test_a_gql_client_fetches_the_schema(library: httpx.Client) -> None:
     assert found == {"Get": {"Book": [{"title": "Tides"}]}}
 
 
-@pytest.mark.starts_server(NEWEST_CACHED)
+@pytest.mark.starts_server(NEWEST)
 def test_a_program_for_weaviate_client_3(url: str) -> None:
     done = run_with_version_3(url)
 

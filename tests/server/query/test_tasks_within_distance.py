@@ -6,9 +6,9 @@ import weaviate
 from tests.search import modules
 from tests.support.back_ends import NO_GRAPHQL
 from tests.support.definitions import rows, typed, uid
-from tests.support.servers import NEWEST_CACHED
+from tests.support.servers import NEWEST
 
-pytestmark = pytest.mark.parametrize(("version", "env"), [("1.37", {}), ("1.39", {}), (NEWEST_CACHED, NO_GRAPHQL)])
+pytestmark = pytest.mark.parametrize(("version", "env"), [("1.37", {}), ("1.39", {}), (NEWEST, NO_GRAPHQL)])
 
 VECTORS = {"first": [1, 0], "second": [1, 0.1], "third": [1, 0.2], "faraway": [0, 1]}
 
