@@ -27,6 +27,8 @@ if TYPE_CHECKING:
 _PLAIN = frozenset({"str", "int", "float", "bool", "Any"})
 # Names that a generated function uses itself.
 _FUNCTION_NAMES = frozenset({"body", "build", "parse"})
+# For an operation that declares only errors, such as one that needs a license.
+_USUAL_SUCCESS = (200, 201, 202, 204)
 
 
 @dataclass(frozen=True, slots=True)
@@ -160,7 +162,7 @@ def operation_view(endpoint: Endpoint, name: OperationName) -> OperationView:
             kind = (type_of(response.prop), _read_answer(response.prop, name.operation_id), typed)
         groups.setdefault(kind, []).append(first)
     if not groups:
-        raise CodegenError("the operation has no success response", name.pointer)
+        groups["None", "None", True] = list(_USUAL_SUCCESS)
     body = endpoint.bodies[0].prop if endpoint.bodies else None
     parameters = [*endpoint.query_parameters, *endpoint.header_parameters]
     named = [*results, *parameters, *([body] if body is not None else [])]
