@@ -156,6 +156,7 @@ class CheckedLengths(Workaround):
         server_faults.LATE_PROPERTY,
         server_faults.UNDERSCORE_NAME,
         server_faults.STALE_STATE,
+        server_faults.INHERITED_STALE_STATE,
         server_faults.STALE_AFTER_RESIZE,
     )
     kinds = frozenset({"Write"})
