@@ -19,7 +19,6 @@ from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from itertools import product
-from os.path import commonprefix
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeAlias
 from uuid import UUID
@@ -225,7 +224,7 @@ class Translator:
         if not stored.is_list:
             zones = ("", "+00:00") if all(map(has_zone, times)) else ("",)
             endings = ["", *map("".join, product(_CLOCKS, zones))]
-            day = commonprefix(days).ljust(len("2026-03-01"), "?")  # noqa: RUF071
+            day = "".join(each[0] if len(set(each)) == 1 else "?" for each in zip(*days, strict=True))
             nearby = both(nearby, self._not(stored.is_like(*(day + each for each in endings)), otherwise=True))
         return Bounds(either(by_letters, nearby), is_loose=True)
 
