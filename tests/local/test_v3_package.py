@@ -13,7 +13,6 @@ from .processes import serving
 pytestmark = pytest.mark.tools
 
 
-@pytest.mark.each_commit
 def test_a_program_for_version_3(tmp_path: Path) -> None:
     with serving(env={"BACKUP_FILESYSTEM_PATH": str(tmp_path)}) as served:
         done = run_with_version_3(served.url)

@@ -76,7 +76,6 @@ def test_the_example_with_both_clients(tmp_path):
         assert run(PYTHON, "-c", code, cwd=tmp_path) == "{'title': 'Tides'}\n"
 
 
-@pytest.mark.each_commit
 def test_both_clients_on_the_local_server(run_tests, tmp_path):
     with command("local", "--path", tmp_path / "library.db") as ports:
         assert "passed" in run_tests(*ON_ANY_SERVER, WEAVIATE_PORTS=ports)
