@@ -24,7 +24,10 @@ class DefaultVersion(str):
     __slots__ = ()
 
 
-DEFAULT_VERSION = DefaultVersion("1.39.0")
+DEFAULT_VERSION = DefaultVersion("1.41.3")
+
+LATEST_PATCHES = {"1.39.0": "1.39.18"}
+"""The releases that open the folders of former default versions. An upgrade can't skip a minor version."""
 
 RELEASE = re.compile(r"\d+\.\d+\.\d+(?:-(?:rc|beta|alpha)\.\d+)?")
 
@@ -33,9 +36,10 @@ RELEASE = re.compile(r"\d+\.\d+\.\d+(?:-(?:rc|beta|alpha)\.\d+)?")
 class EmbeddedOptions:
     """Options of a Weaviate server that runs as a child process of the client.
 
-    `version` is a release such as "1.39.0" or "1.39.0-rc.0", "latest", or the URL of a .tar.gz or .zip archive with the
-    binary. By default, a data folder is opened by the version that wrote it, and a new one by 1.39.0. If the
-    environment variable `WEAVIATE_BINARY` is set, that binary runs instead. Port 0 picks a free port.
+    `version` is a release such as "1.41.3" or "1.41.0-rc.0", "latest", or the URL of a .tar.gz or .zip archive with the
+    binary. By default, a data folder is opened by the version that wrote it, and a new one by 1.41.3. A folder of
+    1.39.0 goes to 1.39.18. If the environment variable `WEAVIATE_BINARY` is set, that binary runs instead.
+    Port 0 picks a free port.
     If `grpc_port` is in use, for example by another embedded server, the server takes a free port.
     `additional_env_vars` override the environment variables that the server gets by default.
 

@@ -24,17 +24,16 @@ if TYPE_CHECKING:
 pytestmark = pytest.mark.tools
 
 
-@pytest.mark.starts_server("1.39")
 @pytest.mark.each_commit
 def test_data_is_there_after_a_restart(tmp_path: Path, cached_release) -> None:
-    release = cached_release("1.39")
+    release = cached_release(servers.NEWEST)
     options = servers.options(release, tmp_path)
 
     with weaviate.Client(embedded_options=options) as client:
         client.schema.create_class({"class": "Article", "vectorizer": "none"})
         client.data_object.create({"title": "One"}, "Article", vector=[1, 0])
         guard = client._connection._transport.database.process
-        assert client.get_meta()["version"].startswith("1.39.")
+        assert client.get_meta()["version"] == release
     assert guard.poll() == 0
 
     with weaviate.Client(embedded_options=options) as client:
@@ -42,9 +41,8 @@ def test_data_is_there_after_a_restart(tmp_path: Path, cached_release) -> None:
         assert found["data"]["Get"]["Article"] == [{"title": "One"}]
 
 
-@pytest.mark.starts_server("1.39")
 def test_the_asyncio_client_starts_a_server_that_was_killed_and_stops_it(tmp_path: Path, cached_release) -> None:
-    release = cached_release("1.39")
+    release = cached_release(servers.NEWEST)
 
     async def main() -> EmbeddedDB:
         async with weaviate.AsyncClient(embedded_options=servers.options(release, tmp_path)) as client:
@@ -104,9 +102,8 @@ def test_only_its_own_client_can_use_a_private_server(tmp_path: Path, version: s
         assert database.api_key not in database.log.read_text()
 
 
-@pytest.mark.starts_server("1.39")
 def test_the_example_of_the_page_starts_a_private_server(tmp_path: Path, cached_release, monkeypatch) -> None:
-    options = servers.options(cached_release("1.39"), tmp_path)  # with a folder and ports of its own
+    options = servers.options(cached_release(servers.NEWEST), tmp_path)  # with a folder and ports of its own
     monkeypatch.setattr(weaviate, "EmbeddedOptions", partial(replace, options))
     [(_, code)] = blocks(ROOT / "docs" / "operations" / "embedded.md", ("python no-run",))
 

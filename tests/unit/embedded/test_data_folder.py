@@ -10,11 +10,11 @@ import pytest
 import weaviate
 from tests.support.stand_ins import runs_embedded_server
 from weaviate.embedded import EmbeddedOptions
-from weaviate.exceptions import WeaviateStartUpError
+from weaviate.exceptions import WeaviateConnectionError, WeaviateStartUpError
 
 FAKE = Path(__file__).with_name("fake_server.py")
 DEFAULT = str(EmbeddedOptions().version)
-VERSIONS = ["1.23.0", "1.30.0", "1.39.0", DEFAULT, "https://example.com/weaviate.zip"]
+VERSIONS = ["1.23.0", "1.30.0", "1.39.0", "1.39.18", DEFAULT, "https://example.com/weaviate.zip"]
 pytestmark = [pytest.mark.tools, runs_embedded_server]
 
 
@@ -57,6 +57,24 @@ def test_data_goes_on_with_its_version_until_another_is_asked_for(run):
     assert versions == ["1.23.0", "1.23.0", "1.30.0", "1.30.0"]
 
 
+def test_data_of_1_39_0_goes_to_the_latest_patch_unless_a_version_is_asked_for(run):
+    versions = [run(**options)[0] for options in ({"version": "1.39.0"}, {"version": "1.39.0"}, {}, {})]
+
+    assert versions == ["1.39.0", "1.39.0", "1.39.18", "1.39.18"]
+
+
+def test_data_of_1_39_0_opens_if_the_patch_can_not_be_downloaded(run, tmp_path, monkeypatch, caplog):
+    def fail(*_):
+        raise WeaviateConnectionError("no network")
+
+    run(version="1.39.0")
+    next(tmp_path.glob("weaviate-v1.39.18-*")).unlink()
+    monkeypatch.setattr("weaviate.embedded.download.install", fail)
+
+    assert run()[0] == "1.39.0"
+    assert "stays on Weaviate 1.39.0, not 1.39.18" in caplog.text
+
+
 def test_the_default_version_can_be_asked_for(run):
     run(version="1.30.0")
 
@@ -70,9 +88,9 @@ def test_a_binary_from_a_url_is_used_again(run, folder):
     assert json.loads((folder / "weaviate-embedded.json").read_text())["version"] == VERSIONS[-1]
 
 
-@pytest.mark.parametrize(("raft", "version"), [(True, "1.39.0"), (False, "1.23.0")])
+@pytest.mark.parametrize(("raft", "version"), [(True, "1.39.18"), (False, "1.23.0")])
 @pytest.mark.parametrize("note", [None, "", "[]", '{"version": 5}'])
-def test_data_without_a_note_is_opened_as_the_release_before_did(run, folder, raft, version, note):
+def test_data_without_a_note_keeps_the_minor_version_that_was_the_default(run, folder, raft, version, note):
     (folder / "schema.db").touch()
     if raft:
         (folder / "raft").mkdir()
