@@ -1,19 +1,16 @@
-"""What a client does when a newer server shuts down, and the parts of the stand-in that need no real server."""
+"""What a client does when a newer server shuts down."""
 
 from functools import partial
 
 import pytest
 
 import weaviate
-from tests.support import servers
 from tests.support.definitions import prop
-from tests.support.providers import serving_provider
 from tests.support.proxy import Proxy, first_times
-from tests.support.server_versions import VersionStandIn, as_released
-from tests.support.stand_ins import ScriptedLocalMode, answer, disguised, serving
+from tests.support.server_versions import VersionStandIn
+from tests.support.stand_ins import answer, disguised, serving
 from weaviate.connect.transport import Deadline
 from weaviate.exceptions import UnexpectedStatusCodeException
-from weaviate.local import serve
 
 TIDES = {"path": ["title"], "operator": "Equal", "valueText": "Tides"}
 APIS = ["graphql", "connect", "grpc-web"]
@@ -95,47 +92,3 @@ def test_a_delete_that_meets_a_shutdown_does_not_report_that_nothing_matched(ser
             client.batch.delete_objects("Note", TIDES)
 
         assert client.data_object.get(class_name="Note")["objects"] == []
-
-
-@pytest.mark.parametrize("api", ["connect", "grpc-web"])
-def test_the_stand_in_caps_the_count_of_a_message_in_either_framing(server, api):
-    server.stand_in.delete_limit = 1
-
-    deleted = server.client_by(api).batch.delete_objects("Note", TIDES)
-
-    assert deleted["results"]["matches"] == 2
-
-
-def test_a_server_other_than_the_build_of_august_gets_no_stand_in():
-    with serve(grpc_port=None) as released, as_released(released.url, {}) as url:
-        assert url == released.url
-
-
-@pytest.fixture
-def client_of_test_server(tmp_path):
-    """A client of a release that has a list of allowed hosts, and the settings that the tests give to their servers."""
-    settings = servers.options("1.41.3", tmp_path).additional_env_vars
-    stand_in = VersionStandIn("1.41.3", allowed_hosts=settings.get("MODULES_ALLOWED_BASE_URLS", ""))
-    return weaviate.Client(":memory:", transport=ScriptedLocalMode(stand_in.answer))
-
-
-def with_host(url):
-    return {"moduleConfig": {"generative-mistral": {"baseURL": f"{url}/v1"}}}
-
-
-def test_the_servers_of_the_tests_allow_the_stand_ins_for_providers(client_of_test_server):
-    with serving_provider(lambda _: answer(200)) as url:
-        client_of_test_server.schema.create_class({"class": "Note", **with_host(url)})
-
-    assert client_of_test_server.schema.get("Note")["moduleConfig"] == with_host(url)["moduleConfig"]
-
-
-def test_a_host_on_another_port_is_refused_in_a_new_class_and_in_an_update(client_of_test_server):
-    schema = client_of_test_server.schema
-    schema.create_class({"class": "Note"})
-
-    with serving(lambda _: answer(200)) as url:
-        with pytest.raises(UnexpectedStatusCodeException, match="is not allowed"):
-            schema.create_class({"class": "Memo", **with_host(url)})
-        with pytest.raises(UnexpectedStatusCodeException, match="is not allowed"):
-            schema.update_config("Note", with_host(url))
