@@ -10,6 +10,7 @@ import weaviate
 from tests.docs import embed_examples
 from tests.docs.cheat_sheet import IMPORTS, NEW_QUERY, SET_UP, assert_tasks_are_done, calls, generate, run_page
 from tests.support.paths import ROOT
+from tests.support.servers import NEWEST
 from tests.support.tools import load_module
 from tests.typing import checkers
 from weaviate.local import serve
@@ -38,7 +39,7 @@ def _in_an_empty_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
 
 
-@pytest.fixture(params=["local", pytest.param("1.39", marks=pytest.mark.starts_server("1.39"))])
+@pytest.fixture(params=["local", pytest.param(NEWEST, marks=pytest.mark.starts_server(NEWEST))])
 def url(request):
     if request.param == "local":
         with serve(grpc_port=None) as local:

@@ -17,6 +17,7 @@ import aiohttp
 from tests.gateway import users
 from tests.gateway.process import gateway_process
 from tests.support import servers
+from tests.support.servers import NEWEST
 
 
 async def use(port, number, end, pause, counts):
@@ -75,6 +76,6 @@ if __name__ == "__main__":
     parser.add_argument("--workers", type=int, default=2)
     parser.add_argument("--pause", type=float, default=1, help="mean seconds between the requests of a connection")
     arguments = parser.parse_args()
-    with servers.temporary("1.39", users.SETTINGS) as server:
+    with servers.temporary(NEWEST, users.SETTINGS) as server:
         users.create(server.url)
         sys.exit(asyncio.run(run(server.url, arguments)))

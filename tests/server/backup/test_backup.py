@@ -6,6 +6,7 @@ import pytest
 
 from tests.support import local_mode
 from tests.support.definitions import ONE, stored
+from tests.support.servers import WITHOUT_GRAPHQL
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import BackupFailedException, ServerTooOldError, UnexpectedStatusCodeException
 
@@ -98,7 +99,7 @@ def test_a_backup_in_another_location_is_restored_from_there(client, article, ba
 
 
 @pytest.mark.since("1.32", usually=["1.39"])
-@pytest.mark.not_for("1.39_without_graphql", reason="backups don't use GraphQL")
+@pytest.mark.not_for(WITHOUT_GRAPHQL, reason="backups don't use GraphQL")
 def test_a_restore_follows_an_alias_of_the_user(client, article, name, backup_id):
     client.schema.create_class({"class": f"{name}Blue"})
     client.alias.create(name, f"{name}Blue")
@@ -114,7 +115,7 @@ def test_a_restore_follows_an_alias_of_the_user(client, article, name, backup_id
 
 @pytest.mark.since("1.32", usually=["1.39"])
 @pytest.mark.not_for(*local_mode.BACK_ENDS, reason="it has one location")
-@pytest.mark.not_for("1.39_without_graphql", reason="backups don't use GraphQL")
+@pytest.mark.not_for(WITHOUT_GRAPHQL, reason="backups don't use GraphQL")
 def test_a_name_is_excluded_from_backups_before_and_after_it_became_an_alias(client, article, name, tmp_path):
     options = {"wait_for_completion": True, "path": tmp_path}
     client.schema.create({"classes": [{"class": name}, {"class": f"{name}_v2"}]})
@@ -131,7 +132,7 @@ def test_a_name_is_excluded_from_backups_before_and_after_it_became_an_alias(cli
 
 
 @pytest.mark.since("1.30", usually=["1.30", "1.39"])
-@pytest.mark.not_for("1.39_without_graphql", reason="backups don't use GraphQL")
+@pytest.mark.not_for(WITHOUT_GRAPHQL, reason="backups don't use GraphQL")
 def test_only_newer_servers_save_the_objects_of_inactive_tenants(client, back_end, make_class, backup_id):
     notes, tenants = make_class(multiTenancyConfig={"enabled": True}), ["anna", "ben"]
     client.schema.add_class_tenants(notes, tenants)

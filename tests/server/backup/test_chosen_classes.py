@@ -10,13 +10,14 @@ import weaviate
 from tests.server.roles_guide import SETTINGS
 from tests.support import servers
 from tests.support.definitions import ONE, prop, stored
+from tests.support.servers import NEWEST, WITHOUT_GRAPHQL
 from weaviate.exceptions import BackupFailedException, ServerTooOldError, UnexpectedStatusCodeException
 from weaviate.rbac import Permissions
 
 NAMESPACES = {"NAMESPACES_ENABLED": "true", "DISABLE_GRAPHQL": "true", "REPLICATION_MAXIMUM_FACTOR": "1"}
 
 with_patterns = pytest.mark.since("1.36", usually=["1.39"])
-once = pytest.mark.not_for("1.39_without_graphql", reason="backups don't use GraphQL")
+once = pytest.mark.not_for(WITHOUT_GRAPHQL, reason="backups don't use GraphQL")
 
 
 @pytest.fixture(autouse=True)
@@ -128,7 +129,7 @@ def test_a_restore_is_refused_until_it_says_where_a_migrated_name_leads(client, 
 
 @pytest.fixture
 def admin(server):
-    with weaviate.Client(server("1.39", SETTINGS).url, weaviate.AuthApiKey("root-key")) as client:
+    with weaviate.Client(server(NEWEST, SETTINGS).url, weaviate.AuthApiKey("root-key")) as client:
         yield client
         client.schema.delete_all()
 
@@ -146,7 +147,7 @@ def user_with(admin, permissions):
     return new_user(admin, name, name)
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_a_pattern_saves_classes_that_the_key_may_not_list(admin, backup_id):
     admin.schema.create({"classes": [{"class": "WardListed"}, {"class": "WardHidden"}]})
     job = user_with(admin, Permissions.backups("*") + Permissions.classes("WardListed", read=True))
@@ -158,7 +159,7 @@ def test_a_pattern_saves_classes_that_the_key_may_not_list(admin, backup_id):
     assert class_names(admin) == ["WardHidden", "WardListed"]
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_a_role_for_a_pattern_needs_the_name_of_a_migrated_class(admin, backup_id):
     admin.data_object.create({"n": "1"}, "AuditLog")
     migrate(admin, "AuditLog", "int")
@@ -173,7 +174,7 @@ def test_a_role_for_a_pattern_needs_the_name_of_a_migrated_class(admin, backup_i
     assert save(job, backup_id, include_classes="Audit*Log") == ["AuditLog_v2"]
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_a_key_that_lists_no_aliases_learns_that_a_name_stays_on_the_damaged_class(admin, backup_id):
     back_up_and_damage(admin, "Entry", backup_id)
     job = user_with(admin, Permissions.backups("*"))
@@ -185,7 +186,7 @@ def test_a_key_that_lists_no_aliases_learns_that_a_name_stays_on_the_damaged_cla
     assert stored(admin, "Entry") == {ONE: {"n": 1}}
 
 
-# Namespaces
+# Namespaces, which need a license key on later servers
 
 ACME = ["acme:AuditLog_v2", "acme:Salary"]
 

@@ -13,6 +13,7 @@ from tests.support import local_mode
 from tests.support.blocking_facade import blocking_client
 from tests.support.cluster import CLASS
 from tests.support.indexes import assert_searchable
+from tests.support.servers import WITHOUT_GRAPHQL
 from tests.support.stand_ins import disguised, serving
 from tests.unit.conditions.calls import CALLS, Caller, Note, NoteOfTenant
 from tests.unit.conditions.faults import ONE, TENANT, TWO
@@ -103,7 +104,7 @@ def test_each_call_has_the_same_outcome(url, admin, behind_gateway, make_client,
     assert not lines, "\n".join(lines)
 
 
-@pytest.mark.not_for("1.39_without_graphql", reason="a backup takes seconds, and sends no query")
+@pytest.mark.not_for(WITHOUT_GRAPHQL, reason="a backup takes seconds, and sends no query")
 def test_the_class_is_backed_up_deleted_and_restored_by_its_alias(admin):
     Memos(admin, None, is_alias=True)
     admin.backup.create("memos", "filesystem", include_classes=[MEMO], wait_for_completion=True)

@@ -45,7 +45,7 @@ def test_a_file_is_equal_after_a_copy_to_a_server_and_back(target: Server, tmp_p
     for arguments in ({"url": target.url}, {"path": second}):
         with weaviate.Client(**arguments) as client:
             new = copied_library.contents(client)
-        if target.version != "1.39":  # older servers have fewer settings in the definitions of classes
+        if target.version != NEWEST:  # older servers have fewer settings in the definitions of classes
             new |= {name: old[name] for name in copied_library.CLASSES}
         assert new == old
     with weaviate.Client(target.url) as client:
@@ -54,10 +54,10 @@ def test_a_file_is_equal_after_a_copy_to_a_server_and_back(target: Server, tmp_p
         assert_searchable(client, "CopiedNote", tenant="ada")
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_hashes_of_blobs_are_not_copied(server: ServerFactory, capsys: pytest.CaptureFixture[str]) -> None:
     """The target would take a hash for a blob, and store the hash of it."""
-    source, target = server("1.39").url, server("1.39", {"DISABLE_GRAPHQL": "true"}).url
+    source, target = server(NEWEST).url, server(NEWEST, {"DISABLE_GRAPHQL": "true"}).url
     properties = [{"name": "title", "dataType": ["text"]}, {"name": "cover", "dataType": ["blobHash"]}]
     with weaviate.Client(source) as old, weaviate.Client(target) as new:
         try:
@@ -94,11 +94,11 @@ def test_an_alias_is_copied_unless_the_target_is_too_old(target: Server, tmp_pat
     assert (statuses, found) == ((0, 0), [{"name": "Ann"}])
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_a_key_at_the_target_needs_the_permission_to_create_aliases(
     server: ServerFactory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    source, target = str(tmp_path / "source.db"), server("1.39", SETTINGS).url
+    source, target = str(tmp_path / "source.db"), server(NEWEST, SETTINGS).url
     with weaviate.Client(path=source) as client:
         client.data_object.create({"name": "Ann"}, "Author")
         client.alias.create("Writer", "Author")
@@ -135,7 +135,7 @@ def test_a_target_that_is_too_old_for_an_analyzer_needs_any_definition(
     assert "the target is too old for settings of CopiedShop" in capsys.readouterr().err
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_classes_with_a_vectorizer_are_copied_to_a_file_and_back(server: ServerFactory, tmp_path: Path) -> None:
     """The file lacks the module, so the classes come back with their vectors, but without a vectorizer."""
     file = str(tmp_path / "copy.db")
@@ -147,7 +147,7 @@ def test_classes_with_a_vectorizer_are_copied_to_a_file_and_back(server: ServerF
         objects = [item for name in classes for item in client.data_object.iterate(name, include=["vector"])]
         return [(item["id"], item["properties"], item.get("vector") or item["vectors"]) for item in objects]
 
-    with serving_model() as settings, weaviate.Client(url := server("1.39", settings).url) as client:
+    with serving_model() as settings, weaviate.Client(url := server(NEWEST, settings).url) as client:
         for name, vectors in classes.items():
             client.schema.create_class({"class": name, "properties": [title], **vectors})
             client.data_object.create({"title": "Tides"}, name)

@@ -7,10 +7,11 @@ import pytest
 
 import weaviate
 from tests.support.definitions import ONE, TWO, declare, prop, stored, typed
+from tests.support.servers import NEWEST
 from weaviate.cli.command_line import main
 from weaviate.exceptions import MigrationError
 
-pytestmark = pytest.mark.starts_server("1.39")
+pytestmark = pytest.mark.starts_server(NEWEST)
 
 HARMS = {
     "blank-text": (prop("value", "text[]", tokenization="field"), [""]),
@@ -20,7 +21,7 @@ HARMS = {
 
 @pytest.fixture
 def url(server):
-    url = server("1.39").url
+    url = server(NEWEST).url
     yield url
     with weaviate.Client(url) as client:
         client.schema.delete_class("RefusedOffer")

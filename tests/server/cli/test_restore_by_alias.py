@@ -7,13 +7,14 @@ import pytest
 import weaviate
 from tests.server.roles_guide import SETTINGS
 from tests.support.definitions import ONE, stored, typed
+from tests.support.servers import NEWEST
 from weaviate.cli.command_line import main
 from weaviate.rbac import Permissions
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_a_key_that_may_only_write_restores_rows_by_an_alias(server, tmp_path, monkeypatch):
-    url = server("1.39", SETTINGS).url
+    url = server(NEWEST, SETTINGS).url
     path = tmp_path / "old.jsonl"
     path.write_text(json.dumps({"id": ONE, "title": "Tides", "_additional": {"class": "Restored"}}))
     with weaviate.Client(url, weaviate.AuthApiKey("root-key")) as admin:

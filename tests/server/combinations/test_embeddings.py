@@ -7,6 +7,7 @@ import pytest
 
 from tests.server.combinations.embed_runs import failing_cases
 from tests.server.combinations.workbench import MEMORY
+from tests.support.servers import NEWEST
 
 
 @pytest.mark.exhaustive
@@ -17,8 +18,8 @@ def test_each_object_has_the_vector_of_its_text():
     assert not failures, "\n".join(failures)
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_each_object_has_the_vector_of_its_text_on_a_server(server):
-    failures = list(failing_cases(server("1.39").url, seeds=range(25, 65)))
+    failures = list(failing_cases(server(NEWEST).url, seeds=range(25, 65)))
 
     assert not failures, "\n".join(failures)

@@ -12,18 +12,19 @@ from tests.server.combinations.matrix_table import TABLE, Cell
 from tests.server.combinations.other_processes import remote_matrix
 from tests.server.combinations.workbench import workbench
 from tests.support import ray_cluster
+from tests.support.servers import NEWEST
 from tests.support.tools import environment, generated_module
 from weaviate.classes import with_class_name
 
 # Ray has many deprecation warnings about its own code.
-pytestmark = [pytest.mark.starts_server("1.39"), pytest.mark.filterwarnings("ignore::DeprecationWarning")]
+pytestmark = [pytest.mark.starts_server(NEWEST), pytest.mark.filterwarnings("ignore::DeprecationWarning")]
 
 READS = {"exists", "export", "get", "get by id", "iterate"}
 
 
 @pytest.fixture(scope="module")
 def url(server):
-    return server("1.39").url
+    return server(NEWEST).url
 
 
 @pytest.fixture(scope="module")

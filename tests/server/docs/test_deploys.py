@@ -7,13 +7,14 @@ import pytest
 
 from tests.support.definitions import ONE, TWO, stored, typed
 from tests.support.indexes import assert_searchable, drawn_vector
+from tests.support.servers import WITHOUT_GRAPHQL
 from tests.support.tools import generated_module
 from weaviate.exceptions import MigrationError, WeaviateGraphQLError
 from weaviate.warnings import WeaviateWarning
 
 pytestmark = [
     pytest.mark.since("1.35", usually=["1.39"]),
-    pytest.mark.not_for("1.39_without_graphql", reason="each migration takes seconds"),
+    pytest.mark.not_for(WITHOUT_GRAPHQL, reason="each migration takes seconds"),
     pytest.mark.not_for("file", "reopened", "http", "http_without_graphql", reason="one form of local mode is enough"),
 ]
 

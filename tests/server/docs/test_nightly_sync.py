@@ -16,6 +16,7 @@ from tests.docs import projects
 from tests.support.indexes import assert_searchable
 from tests.support.pages import blocks
 from tests.support.providers import serving_provider
+from tests.support.servers import NEWEST
 from tests.support.stand_ins import URL, answer
 from tests.support.tools import environment, load_module, run_python
 from weaviate.connect.encoding import ServerUrl
@@ -161,7 +162,7 @@ def transport(request, model):
     if version == "memory":
         transport = LocalTransport(vectorizer=model)
     else:
-        settings = {"ENABLE_MODULES": "text2vec-ollama"} if version == "1.39" else {"AUTOSCHEMA_ENABLED": "false"}
+        settings = {"ENABLE_MODULES": "text2vec-ollama"} if version == NEWEST else {"AUTOSCHEMA_ENABLED": "false"}
         transport = HttpTransport(ServerUrl.parse(request.getfixturevalue("server")(version, settings).url))
     with closing(transport):
         yield transport
@@ -172,7 +173,7 @@ def project(model, transport):
     return Project(model, transport)
 
 
-@on("1.24", "1.39")
+@on("1.24", NEWEST)
 def test_a_night_embeds_only_new_texts_and_a_quiet_night_writes_nothing(project):
     assert project.night(MONDAY) == sorted(row.text for row in MONDAY if row.text)
     project.assert_has(MONDAY)
@@ -187,7 +188,7 @@ def test_a_night_embeds_only_new_texts_and_a_quiet_night_writes_nothing(project)
     project.assert_searchable()
 
 
-@on("1.24", "1.39")
+@on("1.24", NEWEST)
 def test_a_vector_search_no_longer_finds_an_emptied_text(project):
     project.night(MONDAY)
     project.night(TUESDAY)
@@ -198,7 +199,7 @@ def test_a_vector_search_no_longer_finds_an_emptied_text(project):
     assert {hit.post_id for hit in hits} == {row.id for row in TUESDAY if row.text}
 
 
-@on("1.39")
+@on(NEWEST)
 def test_after_the_model_has_failed_halfway_the_next_night_pays_only_for_the_rest(project, model):
     drafts = [Row(number, f"Draft {number}", None, 0) for number in range(100, 200)]
     finals = [row._replace(title=f"Final {row.id}") for row in drafts]
@@ -220,7 +221,7 @@ def test_after_the_model_has_failed_halfway_the_next_night_pays_only_for_the_res
     project.assert_searchable()
 
 
-@on("1.39")
+@on(NEWEST)
 @pytest.mark.filterwarnings("ignore:.* not stored")
 @pytest.mark.parametrize("wednesday", [TUESDAY, MONDAY], ids=["changes stay", "changes are undone"])
 def test_a_night_can_end_after_any_write(project, wednesday):
@@ -290,7 +291,7 @@ def vectors_by_post(project):
         return {each["properties"]["postId"]: each.get("vectors") for each in objects}
 
 
-@on("1.39")
+@on(NEWEST)
 def test_a_vectorizer_embeds_only_changed_texts(with_vectorizer):
     project = with_vectorizer(VECTORIZER)
     project.night(TUESDAY)

@@ -9,8 +9,9 @@ import pytest
 import weaviate
 from tests.support import servers
 from tests.support.paths import ROOT
+from tests.support.servers import NEWEST
 
-pytestmark = pytest.mark.starts_server("1.39")
+pytestmark = pytest.mark.starts_server(NEWEST)
 
 PAGE = (ROOT / "docs" / "operations" / "new-servers.md").read_text("utf-8").partition("## Replica moves")[2]
 CALLS = dict(re.findall(r"`(?!client\.)(\w+\.\w+)(\(.*?\))?`", PAGE))
@@ -25,7 +26,7 @@ def folder(tmp_path_factory):
 @pytest.fixture(scope="module")
 def admin(folder):
     settings = dict(re.findall(r"`([A-Z_]+)=(\w+)`", PAGE)) | {"EXPORT_DEFAULT_PATH": str(folder)}
-    with servers.temporary("1.39", settings) as server, weaviate.Client(server.url) as client:
+    with servers.temporary(NEWEST, settings) as server, weaviate.Client(server.url) as client:
         client.data_object.create({"title": "Tides"}, "Article")
         yield client
 

@@ -15,9 +15,10 @@ import weaviate
 from tests.docs import cheat_sheet, projects
 from tests.support.pages import LIBRARY_SCHEMA, blocks, follow_a_guide
 from tests.support.paths import ROOT
+from tests.support.servers import NEWEST
 from tests.support.tools import run_python
 
-pytestmark = [pytest.mark.tools, pytest.mark.starts_server("1.39")]
+pytestmark = [pytest.mark.tools, pytest.mark.starts_server(NEWEST)]
 
 README = ROOT / "README.md"
 CHEAT_SHEET = ROOT / "docs" / "cheat-sheet.md"
@@ -38,7 +39,7 @@ articles = [Article(slug="lampreys", title="Eels", word_count=2100)]  # the read
 @pytest.fixture
 def url(server):
     """With a setting of its own, no other file shares the server and its class names. Each test finds it empty."""
-    url = server("1.39", env={"CLUSTER_HOSTNAME": "reading-order"}).url
+    url = server(NEWEST, env={"CLUSTER_HOSTNAME": "reading-order"}).url
     with weaviate.Client(url) as client:
         client.schema.delete_all()
     return url

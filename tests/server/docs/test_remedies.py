@@ -10,6 +10,7 @@ from tests.server import text_model
 from tests.support import local_mode, servers
 from tests.support.definitions import prop, rows_in, uid
 from tests.support.indexes import assert_searchable, drawn_vector
+from tests.support.servers import NEWEST
 from weaviate.cli.command_line import main
 
 pytestmark = pytest.mark.not_for(*local_mode.BACK_ENDS, reason="the bugs are those of real servers")
@@ -113,7 +114,7 @@ def test_a_boosted_hybrid_search_keeps_the_objects_within_its_vector_distance(cl
     assert [row["n"] for row in rows] == [2, 1, 0]
 
 
-@pytest.mark.only("1.39")
+@pytest.mark.only(NEWEST)
 def test_a_class_takes_writes_once_its_shards_are_compressed_and_ready(client, make_class):
     name = make_class(prop("n", "int"))
     draw = random.Random(1)
@@ -131,9 +132,9 @@ def test_a_class_takes_writes_once_its_shards_are_compressed_and_ready(client, m
     assert client.data_object.exists(uuid, name)
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_a_backup_with_a_new_id_succeeds_after_a_restart_during_a_backup():
-    with servers.temporary("1.39") as server, weaviate.Client(server.url) as client:
+    with servers.temporary(NEWEST) as server, weaviate.Client(server.url) as client:
         uuid = client.data_object.create({"title": "Tides"}, "Article", vector=drawn_vector(1))
         client.backup.create("first", "filesystem")
         server.database.process.kill()
@@ -150,11 +151,11 @@ def test_a_backup_with_a_new_id_succeeds_after_a_restart_during_a_backup():
         assert_searchable(client, "Article")
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_apply_switches_the_generative_module_where_update_config_fails(providers):
     settings = {"ENABLE_MODULES": "generative-dummy,generative-mistral"}
     change = {"moduleConfig": {"generative-mistral": {"baseURL": providers[0]}}}
-    with servers.temporary("1.39", settings) as server, weaviate.Client(server.url) as client:
+    with servers.temporary(NEWEST, settings) as server, weaviate.Client(server.url) as client:
         client.schema.create_class({"class": "Article", "moduleConfig": {"generative-dummy": {}}})
         with pytest.raises(weaviate.UnexpectedStatusCodeException, match="422"):
             client.schema.update_config("Article", change)
@@ -164,14 +165,14 @@ def test_apply_switches_the_generative_module_where_update_config_fails(provider
         assert list(client.schema.get("Article")["moduleConfig"]) == ["generative-mistral"]
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_a_class_returns_from_a_file_with_its_vectorizer_if_it_is_created_first(tmp_path):
     file = str(tmp_path / "library.db")
     title = {"name": "title", "dataType": ["text"]}
     definition = {"class": "Article", "vectorizer": text_model.MODULE, "properties": [title]}
     with (
         text_model.serving_model() as settings,
-        servers.temporary("1.39", settings) as server,
+        servers.temporary(NEWEST, settings) as server,
         weaviate.Client(server.url) as client,
     ):
         client.schema.create_class(definition)

@@ -11,6 +11,7 @@ from uuid import uuid4
 
 import pytest
 
+from tests.support.servers import NEWEST
 from tests.support.shared_servers import WITH_USERS
 from tests.support.stand_ins import DisguisedLocalMode
 from weaviate import AuthApiKey, Client
@@ -188,9 +189,9 @@ def test_a_delete_reads_the_type_that_a_key_has_in_a_recreated_class(local):
     assert ids(stale.find(EVERYTHING)) == ["b"]
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_a_key_for_one_class_and_its_data_can_filter(server, class_name):
-    url = server("1.39", WITH_USERS).url
+    url = server(NEWEST, WITH_USERS).url
     with Client(url, AuthApiKey("root-key")) as root:
         Records(root, class_name).write(in_a_row([3, "iv", ["iv", "v"], 12]))
         name = class_name.lower()
@@ -208,9 +209,9 @@ def test_a_key_for_one_class_and_its_data_can_filter(server, class_name):
 
 
 @pytest.mark.stress
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_more_documents_in_between_than_a_server_returns_at_once(server, class_name):
-    with Client(server("1.39").url) as client:
+    with Client(server(NEWEST).url) as client:
         records = Records(client, class_name)
         given = in_a_row([1, *["iv"] * 10_500, *[["v", "vi"]] * 10_500])
         records.write(given)

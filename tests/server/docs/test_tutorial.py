@@ -18,7 +18,7 @@ DOCUMENTS = projects.RECIPES / "documents-to-answers.md"
 SERVERS = [
     pytest.param(version, settings, marks=pytest.mark.starts_server(version), id=name)
     for name, version, settings in [
-        ("1.39", "1.39", {}),
+        (NEWEST, NEWEST, {}),
         ("without_graphql", NEWEST, {"DISABLE_GRAPHQL": "true"}),
     ]
 ]
@@ -70,11 +70,11 @@ def test_the_tests_of_the_search_tool_pass(server, version, settings, tmp_path):
     projects.run(projects.command_for_a_server(page), tmp_path, start(server, version, settings))
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_the_example_for_weaviate_cloud_logs_in_with_its_key(server, tmp_path, monkeypatch):
     keys = {"ENABLED": "true", "ALLOWED_KEYS": "secret", "USERS": "anna"}
     settings = {f"AUTHENTICATION_APIKEY_{name}": value for name, value in keys.items()}
-    url = server("1.39", {**settings, "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false"}).url
+    url = server(NEWEST, {**settings, "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false"}).url
     monkeypatch.setenv("WEAVIATE_API_KEY", "secret")
     provide_library(tmp_path, monkeypatch)
     namespace = {"library": import_module("library")}

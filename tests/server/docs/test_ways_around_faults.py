@@ -10,7 +10,7 @@ from tests.support import local_mode
 from tests.support.definitions import declare, prop, rows, stored, uid
 from tests.support.pages import blocks
 from tests.support.paths import ROOT
-from tests.support.servers import WITHOUT_GRAPHQL
+from tests.support.servers import NEWEST, WITHOUT_GRAPHQL
 from tests.support.tools import generated_module
 from weaviate.cli.command_line import main
 from weaviate.exceptions import UnexpectedStatusCodeException
@@ -237,9 +237,9 @@ def test_a_property_with_a_reserved_suffix_is_copied_after_a_rename(client, name
         assert stored(target, name) == {uid(0): {"maxTemp": 31}}
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_references_without_a_class_name_are_copied_before_the_classes_with_tenants(server, tmp_path):
-    url = server("1.39", {"AUTOSCHEMA_ENABLED": "false"}).url  # a shared server may have classes with tenants
+    url = server(NEWEST, {"AUTOSCHEMA_ENABLED": "false"}).url  # a shared server may have classes with tenants
     links = [{"about": [{"beacon": f"weaviate://localhost/{uid(99)}"}]}] * 30
     with weaviate.Client(path=tmp_path / "old.db") as source:
         source.data_object.create({"title": "Tides"}, "Book", uid(99))

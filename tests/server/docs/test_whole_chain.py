@@ -4,9 +4,10 @@ import pytest
 
 import weaviate
 from tests.support.paths import ROOT
+from tests.support.servers import NEWEST
 from tests.support.tools import run_python
 
-pytestmark = [pytest.mark.tools, pytest.mark.starts_server("1.39")]
+pytestmark = [pytest.mark.tools, pytest.mark.starts_server(NEWEST)]
 
 
 def class_names(url):
@@ -15,7 +16,7 @@ def class_names(url):
 
 
 def test_the_builder_and_gql_get_the_same_answer_through_a_generated_package(server):
-    url = server("1.39").url
+    url = server(NEWEST).url
     names_before = class_names(url)
 
     done = run_python("-W", "error", "-m", "examples.whole_chain", url, cwd=ROOT)

@@ -7,6 +7,7 @@ import pytest
 import weaviate
 from tests.support.definitions import declare, prop, stored, typed, uid
 from tests.support.expiring_classes import NO_CLEAN_UP, create, store, uuid_of
+from tests.support.servers import NEWEST
 from weaviate.connect.http import HttpTransport
 
 pytestmark = pytest.mark.not_for("file", "reopened", reason="the same as other forms")
@@ -95,7 +96,7 @@ def test_an_import_by_an_alias_is_refused_too(client, name):
         client.batch.import_objects([{"id": uid(1), "pages": 8}], f"{name}Alias")
 
 
-@pytest.mark.only("1.39")
+@pytest.mark.only(NEWEST)
 @pytest.mark.not_for("memory", reason="the server needs settings")
 def test_an_expired_object_has_nothing_to_lose(url_with):
     with weaviate.Client(url_with(NO_CLEAN_UP)) as client:
@@ -107,8 +108,8 @@ def test_an_expired_object_has_nothing_to_lose(url_with):
             client.batch.import_objects([{"id": str(uuid_of(2)), "n": 7}], memory)
 
 
-@pytest.mark.only("1.39")
-@pytest.mark.not_for("memory", "1.39_asyncio", reason="the test counts at the blocking HTTP transport")
+@pytest.mark.only(NEWEST)
+@pytest.mark.not_for("memory", f"{NEWEST}_asyncio", reason="the test counts at the blocking HTTP transport")
 def test_the_requests_of_imports(client, make_class, monkeypatch):
     name = make_class(*typed(sku="text", note="text"), vectorizer="none", vectorIndexType="flat")
     client.schema.property.create(name, prop("similar", name))

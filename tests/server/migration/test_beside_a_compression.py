@@ -7,7 +7,7 @@ import weaviate
 from tests.server.migration.recall import COUNT, UNNAMED, DrawnVectors
 from tests.support.definitions import prop
 from tests.support.indexes import assert_searchable
-from tests.support.servers import since, wait_until_writable
+from tests.support.servers import NEWEST, since, wait_until_writable
 
 SETTINGS = {"pq": {"centroids": 16, "segments": 128}, "rq": {"rescoreLimit": 30}, "sq": {"trainingLimit": 500}}
 DISTANCE = {"distance": "l2-squared"}
@@ -98,7 +98,7 @@ class InterruptedUpdate(httpx2.HTTPTransport):
         return response
 
 
-@pytest.mark.parametrize("version", ["1.39"])
+@pytest.mark.parametrize("version", [NEWEST])
 @pytest.mark.parametrize("name", ["Note_v2", "Note"])
 @pytest.mark.parametrize(("compression", "updates"), [("rq", 1), ("sq", 1), ("sq", 3)])
 def test_an_interrupted_migration_finishes_the_updates(client, url, name, compression, updates):

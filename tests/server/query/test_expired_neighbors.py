@@ -128,10 +128,10 @@ def test_a_descending_sort_does_not_take_expired_objects_for_the_end_of_its_valu
 
 
 @APIS
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_the_filter_for_living_objects_lets_hfresh_find_more_than_its_limit(server, api):
     index = {"vectorIndexType": "hfresh", "vectorIndexConfig": {"rq": {"rescoreLimit": 120}}}
-    with connected(server("1.39", env=NO_CLEAN_UP).url, api) as client:
+    with connected(server(NEWEST, env=NO_CLEAN_UP).url, api) as client:
         name = create(client, fan(200), {*range(0, 200, 5)}, **index)
         wait_for_vectors(client, name)
         ranking = client.query.get(name, ["n", "until"]).with_hybrid("sea", vector=[1, 0], depth=1000).with_limit(200)
@@ -142,11 +142,11 @@ def test_the_filter_for_living_objects_lets_hfresh_find_more_than_its_limit(serv
 
 
 @APIS
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 @pytest.mark.filterwarnings("error")
 def test_complete_answers_of_hfresh_do_not_warn(server, api):
     index = {"vectorIndexType": "hfresh", "vectorIndexConfig": {"rq": {"rescoreLimit": 120}}}
-    with connected(server("1.39", env=NO_CLEAN_UP).url, api) as client:
+    with connected(server(NEWEST, env=NO_CLEAN_UP).url, api) as client:
         far_ones_expired = create(client, fan(60) + [{"vector": [-1, n]} for n in range(90)], range(60, 150), **index)
         small = create(client, fan(110), range(20), **index)
         sharded = create(client, fan(150), (), shardingConfig={"desiredCount": 3}, **index)

@@ -6,6 +6,7 @@ import pytest
 
 from tests.support.definitions import prop, uid
 from tests.support.expiring_classes import typed
+from tests.support.servers import NEWEST
 from weaviate.exceptions import QueryValueError
 from weaviate.local import ProductionWarning
 
@@ -144,7 +145,7 @@ def test_a_text_that_looks_like_a_far_date_is_compared_as_a_text(client, make_cl
     assert client.batch.delete_objects(name, where)["results"]["successful"] == 1
 
 
-@pytest.mark.only("1.39")
+@pytest.mark.only(NEWEST)
 def test_local_mode_warns_of_the_far_date_that_a_query_can_misplace(client, make_passes, back_end, recwarn):
     model = make_passes(*until(PAST, HIDDEN))
     recwarn.clear()

@@ -179,9 +179,9 @@ def test_a_page_and_the_total_have_objects_whose_uuids_were_written_in_other_spe
     assert rows(client.query.aggregate(name).with_hybrid(**search).with_meta_count()) == [{"meta": {"count": 3}}]
 
 
-@pytest.mark.starts_server("1.39")
+@pytest.mark.starts_server(NEWEST)
 def test_keywords_that_stop_at_a_lowered_maximum_warn_on_the_last_page(server):
-    with weaviate.Client(server("1.39", env={"QUERY_MAXIMUM_RESULTS": "110"}).url) as client:
+    with weaviate.Client(server(NEWEST, env={"QUERY_MAXIMUM_RESULTS": "110"}).url) as client:
         client.batch.import_objects([{"subject": "printer" if n else "desk"} for n in range(120)], "Ticket")
         tickets = client.query.get("Ticket", ["subject"]).with_limit(100)
         search = tickets.copy().with_hybrid("printer", alpha=0, depth=1000)

@@ -7,6 +7,7 @@ import pytest
 import weaviate
 from tests.support import local_mode
 from tests.support.definitions import rows, typed, uid
+from tests.support.servers import NEWEST
 from weaviate import boost
 from weaviate.exceptions import QueryValueError
 
@@ -162,7 +163,7 @@ def test_a_sorted_vector_search_in_several_shards_has_only_the_nearest_objects(c
     assert (plain == expected) == ("DISABLE_GRAPHQL" in back_end.env)
 
 
-@pytest.mark.parametrize("version", ["1.30", "1.39"])
+@pytest.mark.parametrize("version", ["1.30", NEWEST])
 def test_pages_reach_a_lowered_maximum(server, version):
     with weaviate.Client(server(version, env={"QUERY_MAXIMUM_RESULTS": "210"}).url) as client:
         client.schema.create_class({"class": "Essay", "vectorIndexType": "flat"})
@@ -171,7 +172,7 @@ def test_pages_reach_a_lowered_maximum(server, version):
 
         assert len(set(walk(search, end=210))) == 210
         assert "query maximum results exceeded" in str(search.with_limit(SIZE).with_offset(210).do()["errors"])
-        if version == "1.39":
+        if version == NEWEST:
             with pytest.raises(QueryValueError, match=r"has 210 matches or more.* give with_boost a depth"):
                 client.query.get("Essay", "n").with_boost(HIGH).with_limit(5).do()
             assert len(rows(client.query.get("Essay", "n").with_boost(HIGH, depth=50).with_limit(5))) == 5
