@@ -155,7 +155,7 @@ class NearVector(TypedDict, Generic[_Name]):
     vector: NotRequired[types.Vector]
     vectorPerTarget: NotRequired[Mapping[_Name, types.Vector]]
 
-Provider: TypeAlias = Literal["anthropic", "anyscale", "aws", "cohere", "contextualai", "databricks", "deepseek", "friendliai", "google", "mistral", "nvidia", "octoai", "ollama", "openai", "xai"]
+Provider: TypeAlias = Literal["anthropic", "anyscale", "aws", "cohere", "contextualai", "databricks", "deepseek", "digitalocean", "friendliai", "google", "meta", "mistral", "nvidia", "octoai", "ollama", "openai", "xai"]
 
 class ProviderOptions(TypedDict):
     apiEndpoint: NotRequired[str | None]
@@ -180,7 +180,7 @@ class ProviderOptions(TypedDict):
     p: NotRequired[float | None]
     presencePenalty: NotRequired[float | None]
     projectId: NotRequired[str | None]
-    reasoningEffort: NotRequired[types.GenerateOpenaiReasoningEffort | None]
+    reasoningEffort: NotRequired[types.GenerateMetaReasoningEffort | types.GenerateOpenaiReasoningEffort | None]
     region: NotRequired[str | None]
     resourceName: NotRequired[str | None]
     service: NotRequired[str | None]
@@ -224,10 +224,12 @@ class Generated(TypedDict):
     databricks: dict[str, Any]
     debug: dict[str, str]
     deepseek: dict[str, Any]
+    digitalocean: dict[str, Any]
     error: str | None
     friendliai: dict[str, Any]
     google: dict[str, Any]
     groupedResult: str | None
+    meta: dict[str, Any]
     mistral: dict[str, Any]
     nvidia: dict[str, Any]
     octoai: dict[str, Any]

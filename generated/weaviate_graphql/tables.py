@@ -161,6 +161,16 @@ INPUTS: Final[Mapping[str, Mapping[str, str]]] = {
         "temperature": "Float",
         "topP": "Float",
     },
+    "GenerateDigitalocean": {
+        "baseURL": "String",
+        "frequencyPenalty": "Float",
+        "maxTokens": "Int",
+        "model": "String",
+        "presencePenalty": "Float",
+        "stop": "[String]",
+        "temperature": "Float",
+        "topP": "Float",
+    },
     "GenerateFriendliai": {
         "baseURL": "String",
         "maxTokens": "Int",
@@ -195,8 +205,10 @@ INPUTS: Final[Mapping[str, Mapping[str, str]]] = {
         "databricks": "GenerateDatabricks",
         "debug": "Boolean",
         "deepseek": "GenerateDeepseek",
+        "digitalocean": "GenerateDigitalocean",
         "friendliai": "GenerateFriendliai",
         "google": "GenerateGoogle",
+        "meta": "GenerateMeta",
         "mistral": "GenerateMistral",
         "nvidia": "GenerateNvidia",
         "octoai": "GenerateOctoai",
@@ -205,6 +217,18 @@ INPUTS: Final[Mapping[str, Mapping[str, str]]] = {
         "properties": "[String]",
         "task": "String",
         "xai": "GenerateXai",
+    },
+    "GenerateMeta": {
+        "baseURL": "String",
+        "frequencyPenalty": "Float",
+        "imageProperties": "[String]",
+        "images": "[String]",
+        "maxTokens": "Int",
+        "model": "String",
+        "presencePenalty": "Float",
+        "reasoningEffort": "GenerateMetaReasoningEffort",
+        "temperature": "Float",
+        "topP": "Float",
     },
     "GenerateMistral": {
         "baseURL": "String",
@@ -263,8 +287,10 @@ INPUTS: Final[Mapping[str, Mapping[str, str]]] = {
         "databricks": "GenerateDatabricks",
         "debug": "Boolean",
         "deepseek": "GenerateDeepseek",
+        "digitalocean": "GenerateDigitalocean",
         "friendliai": "GenerateFriendliai",
         "google": "GenerateGoogle",
+        "meta": "GenerateMeta",
         "mistral": "GenerateMistral",
         "nvidia": "GenerateNvidia",
         "octoai": "GenerateOctoai",
@@ -440,6 +466,14 @@ ENUMS: Final[Mapping[str, tuple[str, ...]]] = {
     "FusionType": (
         "rankedFusion",
         "relativeScoreFusion",
+    ),
+    "GenerateMetaReasoningEffort": (
+        "high",
+        "low",
+        "medium",
+        "minimal",
+        "none",
+        "xhigh",
     ),
     "GenerateOpenaiReasoningEffort": (
         "high",
@@ -643,6 +677,13 @@ ADDITIONAL: Final[Mapping[str, Field]] = {
                 "total_tokens": LEAF,
             }),
         }),
+        "digitalocean": Field({}, {
+            "usage": Field({}, {
+                "completion_tokens": LEAF,
+                "prompt_tokens": LEAF,
+                "total_tokens": LEAF,
+            }),
+        }),
         "error": LEAF,
         "friendliai": Field({}, {
             "usage": Field({}, {
@@ -671,6 +712,13 @@ ADDITIONAL: Final[Mapping[str, Field]] = {
             }),
         }),
         "groupedResult": LEAF,
+        "meta": Field({}, {
+            "usage": Field({}, {
+                "completion_tokens": LEAF,
+                "prompt_tokens": LEAF,
+                "total_tokens": LEAF,
+            }),
+        }),
         "mistral": Field({}, {
             "usage": Field({}, {
                 "completion_tokens": LEAF,

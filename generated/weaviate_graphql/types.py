@@ -46,6 +46,16 @@ FusionType: TypeAlias = Literal[
 ]
 """Taken by `Get.hybrid.fusionType`."""
 
+GenerateMetaReasoningEffort: TypeAlias = Literal[
+    "high",  # since 1.41
+    "low",  # since 1.41
+    "medium",  # since 1.41
+    "minimal",  # since 1.41
+    "none",  # since 1.41
+    "xhigh",  # since 1.41
+]
+"""Taken by `_additional.generate(groupedResult).meta.reasoningEffort` and 1 more."""
+
 GenerateOpenaiReasoningEffort: TypeAlias = Literal[
     "high",  # since 1.39
     "low",  # since 1.39
@@ -285,6 +295,19 @@ class GenerateDeepseek(TypedDict, total=False):
     topP: float  # since 1.39
 
 
+class GenerateDigitalocean(TypedDict, total=False):
+    """Taken by `_additional.generate(groupedResult).digitalocean` and 1 more."""
+
+    baseURL: str  # since 1.41
+    frequencyPenalty: float  # since 1.41
+    maxTokens: int  # since 1.41
+    model: str  # since 1.41
+    presencePenalty: float  # since 1.41
+    stop: Sequence[str]  # since 1.41
+    temperature: float  # since 1.41
+    topP: float  # since 1.41
+
+
 class GenerateFriendliai(TypedDict, total=False):
     """Taken by `_additional.generate(groupedResult).friendliai` and 1 more."""
 
@@ -327,8 +350,10 @@ class GenerateGroupedResult(TypedDict, total=False):
     databricks: GenerateDatabricks  # since 1.30
     debug: bool  # since 1.30
     deepseek: GenerateDeepseek  # since 1.39
+    digitalocean: GenerateDigitalocean  # since 1.41
     friendliai: GenerateFriendliai  # since 1.30
     google: GenerateGoogle  # since 1.30
+    meta: "GenerateMeta"  # since 1.41
     mistral: "GenerateMistral"  # since 1.30
     nvidia: "GenerateNvidia"  # since 1.30
     octoai: "GenerateOctoai"  # since 1.30
@@ -337,6 +362,21 @@ class GenerateGroupedResult(TypedDict, total=False):
     properties: Sequence[str]
     task: str
     xai: "GenerateXai"  # since 1.30
+
+
+class GenerateMeta(TypedDict, total=False):
+    """Taken by `_additional.generate(groupedResult).meta`, `_additional.generate(singleResult).meta`."""
+
+    baseURL: str  # since 1.41
+    frequencyPenalty: float  # since 1.41
+    imageProperties: Sequence[str]  # since 1.41
+    images: Sequence[str]  # since 1.41
+    maxTokens: int  # since 1.41
+    model: str  # since 1.41
+    presencePenalty: float  # since 1.41
+    reasoningEffort: GenerateMetaReasoningEffort  # since 1.41
+    temperature: float  # since 1.41
+    topP: float  # since 1.41
 
 
 class GenerateMistral(TypedDict, total=False):
@@ -413,8 +453,10 @@ class GenerateSingleResult(TypedDict, total=False):
     databricks: GenerateDatabricks  # since 1.30
     debug: bool  # since 1.30
     deepseek: GenerateDeepseek  # since 1.39
+    digitalocean: GenerateDigitalocean  # since 1.41
     friendliai: GenerateFriendliai  # since 1.30
     google: GenerateGoogle  # since 1.30
+    meta: GenerateMeta  # since 1.41
     mistral: GenerateMistral  # since 1.30
     nvidia: GenerateNvidia  # since 1.30
     octoai: GenerateOctoai  # since 1.30

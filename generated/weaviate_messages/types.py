@@ -70,6 +70,16 @@ FiltersOperator: TypeAlias = Literal[
     "OPERATOR_WITHIN_GEO_RANGE",
 ]
 
+GenerativeMetaReasoningEffort: TypeAlias = Literal[
+    "REASONING_EFFORT_HIGH",  # since 1.39.3
+    "REASONING_EFFORT_LOW",  # since 1.39.3
+    "REASONING_EFFORT_MEDIUM",  # since 1.39.3
+    "REASONING_EFFORT_MINIMAL",  # since 1.39.3
+    "REASONING_EFFORT_NONE",  # since 1.39.3
+    "REASONING_EFFORT_UNSPECIFIED",  # since 1.39.3
+    "REASONING_EFFORT_XHIGH",  # since 1.39.3
+]
+
 GenerativeOpenAIReasoningEffort: TypeAlias = Literal[
     "REASONING_EFFORT_HIGH",
     "REASONING_EFFORT_LOW",
@@ -329,6 +339,7 @@ class BatchDeleteObject(TypedDict, total=False):
 
 class BatchDeleteReply(TypedDict, total=False):
     failed: Int64
+    limit: Int64 | None  # since 1.39.7
     matches: Int64
     objects: Sequence[BatchDeleteObject]
     successful: Int64
@@ -731,6 +742,27 @@ class GenerativeDeepseekMetadataUsage(TypedDict, total=False):
     totalTokens: Int64 | None
 
 
+class GenerativeDigitalOcean(TypedDict, total=False):
+    baseUrl: Text | None  # since 1.39.2
+    frequencyPenalty: Double | None  # since 1.39.2
+    maxTokens: Int64 | None  # since 1.39.2
+    model: Text | None  # since 1.39.2
+    presencePenalty: Double | None  # since 1.39.2
+    stop: TextArray  # since 1.39.2
+    temperature: Double | None  # since 1.39.2
+    topP: Double | None  # since 1.39.2
+
+
+class GenerativeDigitalOceanMetadata(TypedDict, total=False):
+    usage: GenerativeDigitalOceanMetadataUsage | None  # since 1.39.2
+
+
+class GenerativeDigitalOceanMetadataUsage(TypedDict, total=False):
+    completionTokens: Int64 | None  # since 1.39.2
+    promptTokens: Int64 | None  # since 1.39.2
+    totalTokens: Int64 | None  # since 1.39.2
+
+
 class GenerativeDummy(TypedDict, total=False):
     pass
 
@@ -801,6 +833,29 @@ class GenerativeGoogleMetadataUsageMetadata(TypedDict, total=False):
     totalTokenCount: Int64 | None
 
 
+class GenerativeMeta(TypedDict, total=False):
+    baseUrl: Text | None  # since 1.39.3
+    frequencyPenalty: Double | None  # since 1.39.3
+    imageProperties: TextArray  # since 1.39.3
+    images: TextArray  # since 1.39.3
+    maxTokens: Int64 | None  # since 1.39.3
+    model: Text | None  # since 1.39.3
+    presencePenalty: Double | None  # since 1.39.3
+    reasoningEffort: GenerativeMetaReasoningEffort | None  # since 1.39.3
+    temperature: Double | None  # since 1.39.3
+    topP: Double | None  # since 1.39.3
+
+
+class GenerativeMetaMetadata(TypedDict, total=False):
+    usage: GenerativeMetaMetadataUsage | None  # since 1.39.3
+
+
+class GenerativeMetaMetadataUsage(TypedDict, total=False):
+    completionTokens: Int64 | None  # since 1.39.3
+    promptTokens: Int64 | None  # since 1.39.3
+    totalTokens: Int64 | None  # since 1.39.3
+
+
 class GenerativeMetadata(TypedDict, total=False):
     anthropic: GenerativeAnthropicMetadata
     anyscale: GenerativeAnyscaleMetadata
@@ -808,9 +863,11 @@ class GenerativeMetadata(TypedDict, total=False):
     cohere: GenerativeCohereMetadata
     databricks: GenerativeDatabricksMetadata
     deepseek: GenerativeDeepseekMetadata
+    digitalocean: GenerativeDigitalOceanMetadata  # since 1.39.2
     dummy: GenerativeDummyMetadata
     friendliai: GenerativeFriendliAIMetadata
     google: GenerativeGoogleMetadata
+    meta: GenerativeMetaMetadata  # since 1.39.3
     mistral: GenerativeMistralMetadata
     nvidia: GenerativeNvidiaMetadata
     ollama: GenerativeOllamaMetadata
@@ -904,9 +961,11 @@ class GenerativeProvider(TypedDict, total=False):
     contextualai: GenerativeContextualAI
     databricks: GenerativeDatabricks
     deepseek: GenerativeDeepseek
+    digitalocean: GenerativeDigitalOcean  # since 1.39.2
     dummy: GenerativeDummy
     friendliai: GenerativeFriendliAI
     google: GenerativeGoogle
+    meta: GenerativeMeta  # since 1.39.3
     mistral: GenerativeMistral
     nvidia: GenerativeNvidia
     ollama: GenerativeOllama

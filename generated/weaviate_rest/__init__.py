@@ -7,7 +7,7 @@ PYTEST_DONT_REWRITE: pytest need not warn if this package was imported before it
 
 from typing import TYPE_CHECKING, Any
 
-SPEC_VERSION: str = "1.39.0"
+SPEC_VERSION: str = "1.41.3"
 
 if TYPE_CHECKING:
     from .async_rest_api import AsyncRestApi

@@ -6,6 +6,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
+    from .async_facade.aggregate import AsyncAggregateApi
     from .async_facade.aliases import AsyncAliasesApi
     from .async_facade.authz import AsyncAuthzApi
     from .async_facade.backups import AsyncBackupsApi
@@ -13,6 +14,7 @@ if TYPE_CHECKING:
     from .async_facade.classifications import AsyncClassificationsApi
     from .async_facade.cluster import AsyncClusterApi
     from .async_facade.distributed_tasks import AsyncDistributedTasksApi
+    from .async_facade.experimental import AsyncExperimentalApi
     from .async_facade.export import AsyncExportApi
     from .async_facade.graphql import AsyncGraphqlApi
     from .async_facade.mcp import AsyncMcpApi
@@ -34,6 +36,12 @@ class AsyncRestApi:
 
     def __init__(self, transport: AsyncTransport) -> None:
         self._transport = transport
+
+    @cached_property
+    def aggregate(self) -> AsyncAggregateApi:
+        from .async_facade.aggregate import AsyncAggregateApi
+
+        return AsyncAggregateApi(self._transport)
 
     @cached_property
     def aliases(self) -> AsyncAliasesApi:
@@ -76,6 +84,12 @@ class AsyncRestApi:
         from .async_facade.distributed_tasks import AsyncDistributedTasksApi
 
         return AsyncDistributedTasksApi(self._transport)
+
+    @cached_property
+    def experimental(self) -> AsyncExperimentalApi:
+        from .async_facade.experimental import AsyncExperimentalApi
+
+        return AsyncExperimentalApi(self._transport)
 
     @cached_property
     def export(self) -> AsyncExportApi:

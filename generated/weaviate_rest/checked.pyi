@@ -20,11 +20,13 @@ from functools import cached_property
 from typing import Any, Protocol, TypeAlias, TypedDict, TypeVar, overload
 
 from . import async_rest_api, rest_api
+from .async_facade.aggregate import AsyncAggregateApi
 from .async_facade.aliases import AsyncAliasesApi
 from .async_facade.authz import AsyncAuthzApi
 from .async_facade.backups import AsyncBackupsApi
 from .async_facade.batch import AsyncBatchApi
 from .async_facade.classifications import AsyncClassificationsApi
+from .async_facade.experimental import AsyncExperimentalApi
 from .async_facade.export import AsyncExportApi
 from .async_facade.graphql import AsyncGraphqlApi
 from .async_facade.namespaces import AsyncNamespacesApi
@@ -35,11 +37,13 @@ from .async_facade.search import AsyncSearchApi
 from .async_facade.tokenize import AsyncTokenizeApi
 from .async_facade.users import AsyncUsersApi
 from .computed_body import COMPUTED, BuiltDict, Computed, Either, Or, Unpacked
+from .facade.aggregate import AggregateApi
 from .facade.aliases import AliasesApi
 from .facade.authz import AuthzApi
 from .facade.backups import BackupsApi
 from .facade.batch import BatchApi
 from .facade.classifications import ClassificationsApi
+from .facade.experimental import ExperimentalApi
 from .facade.export import ExportApi
 from .facade.graphql import GraphqlApi
 from .facade.namespaces import NamespacesApi
@@ -50,6 +54,8 @@ from .facade.search import SearchApi
 from .facade.tokenize import TokenizeApi
 from .facade.users import UsersApi
 from .models.add_permissions_body import AddPermissionsBody
+from .models.aggregate_request import AggregateRequest
+from .models.aggregate_response import AggregateResponse
 from .models.alias import Alias
 from .models.aliases_update_body import AliasesUpdateBody
 from .models.assign_role_to_group_body import AssignRoleToGroupBody
@@ -74,6 +80,8 @@ from .models.classification_filters import ClassificationFilters
 from .models.classification_meta import ClassificationMeta
 from .models.classification_status import ClassificationStatus
 from .models.create_user_body import CreateUserBody
+from .models.db_user_credential import DBUserCredential
+from .models.db_user_credential_status import DBUserCredentialStatus
 from .models.deactivate_user_body import DeactivateUserBody
 from .models.export_create_request import ExportCreateRequest
 from .models.export_create_request_file_format import ExportCreateRequestFileFormat
@@ -117,6 +125,8 @@ from .models.remove_permissions_body import RemovePermissionsBody
 from .models.replication_async_config import ReplicationAsyncConfig
 from .models.replication_config import ReplicationConfig
 from .models.replication_config_deletion_strategy import ReplicationConfigDeletionStrategy
+from .models.replication_rebalance_create_response import ReplicationRebalanceCreateResponse
+from .models.replication_rebalance_request import ReplicationRebalanceRequest
 from .models.replication_replicate_force_delete_request import ReplicationReplicateForceDeleteRequest
 from .models.replication_replicate_force_delete_response import ReplicationReplicateForceDeleteResponse
 from .models.replication_replicate_replica_request import ReplicationReplicateReplicaRequest
@@ -130,11 +140,19 @@ from .models.restore_config_users_options import RestoreConfigUsersOptions
 from .models.revoke_role_from_group_body import RevokeRoleFromGroupBody
 from .models.revoke_role_from_user_body import RevokeRoleFromUserBody
 from .models.role import Role
+from .models.search_bm_25_request import SearchBm25Request
 from .models.search_common_consistency_level import SearchCommonConsistencyLevel
 from .models.search_common_return_metadata_item import SearchCommonReturnMetadataItem
+from .models.search_hybrid_request import SearchHybridRequest
+from .models.search_hybrid_request_fusion_type import SearchHybridRequestFusionType
+from .models.search_near_object_request import SearchNearObjectRequest
 from .models.search_near_text_request import SearchNearTextRequest
+from .models.search_near_vector_request import SearchNearVectorRequest
+from .models.search_reference_selector import SearchReferenceSelector
+from .models.search_reference_selector_return_metadata_item import SearchReferenceSelectorReturnMetadataItem
 from .models.search_rerank import SearchRerank
 from .models.search_response import SearchResponse
+from .models.set_user_expiration_body import SetUserExpirationBody
 from .models.shard_status import ShardStatus
 from .models.single_ref import SingleRef
 from .models.stopword_config import StopwordConfig
@@ -147,6 +165,8 @@ from .models.tokenize_response import TokenizeResponse
 from .models.tokenizer_user_dict_config import TokenizerUserDictConfig
 from .models.tokenizer_user_dict_config_replacements_item import TokenizerUserDictConfigReplacementsItem
 from .models.user_api_key import UserApiKey
+from .models.user_import_request import UserImportRequest
+from .models.user_import_response import UserImportResponse
 from .models.user_type_input import UserTypeInput
 from .models.where_filter import WhereFilter
 from .models.where_filter_geo_range import WhereFilterGeoRange
@@ -165,6 +185,15 @@ class _List(Protocol[_T_co]):
 
 class _AddPermissionsBodyDict(TypedDict, total=False):
     permissions: _List[_PermissionDict | Mapping[str, Any] | Permission] | None
+
+class _AggregateRequestDict(TypedDict, total=False):
+    groupBy: _Text | None
+    limit: int | None
+    objectLimit: int | None
+    over: Any
+    returnMetrics: _List[_Text] | None
+    tenant: _Text | None
+    where: _WhereFilterDict | Mapping[str, Any] | WhereFilter | None
 
 _AliasKeys = TypedDict("_AliasKeys", {"class": _Text | None}, total=False)
 
@@ -195,12 +224,15 @@ class _BackupConfigDict(TypedDict, total=False):
     CompressionLevel: BackupConfigCompressionLevel | _Text | None
     Endpoint: _Text | None
     Path: _Text | None
+    dedupeConvergenceTimeoutSeconds: int | None
+    dedupeReplicas: bool | None
 
 class _BackupCreateRequestDict(TypedDict, total=False):
     config: _BackupConfigDict | Mapping[str, Any] | BackupConfig | None
     exclude: _List[_Text] | None
     id: _Text | None
     include: _List[_Text] | None
+    includeRoles: _List[_Text] | None
     includeUsers: _List[_Text] | None
     incremental_base_backup_id: _Text | None
 
@@ -277,6 +309,18 @@ _CreateUserBodyKeys = TypedDict("_CreateUserBodyKeys", {"import": bool | None}, 
 
 class _CreateUserBodyDict(_CreateUserBodyKeys, total=False):
     createTime: _Text | None
+    expiresAt: _Text | None
+
+class _DBUserCredentialDict(TypedDict, total=False):
+    active: bool | None
+    apiKeyFirstLetters: _Text | None
+    createdAt: _Text | None
+    expiresAt: _Text | None
+    namespace: _Text | None
+    secureHash: _Text | None
+    status: DBUserCredentialStatus | _Text | None
+    userId: _Text | None
+    userIdentifier: _Text | None
 
 class _DeactivateUserBodyDict(TypedDict, total=False):
     revoke_key: bool | None
@@ -318,9 +362,11 @@ class _MultiTenancyConfigDict(TypedDict, total=False):
 
 class _NamespaceCreateRequestDict(TypedDict, total=False):
     home_node: _Text | None
+    home_nodes: _List[_Text] | None
 
 class _NamespaceUpdateRequestDict(TypedDict, total=False):
     home_node: _Text | None
+    home_nodes: _List[_Text] | None
 
 class _NestedPropertyDict(TypedDict, total=False):
     dataType: _List[_Text] | None
@@ -461,6 +507,11 @@ class _ReplicationConfigDict(TypedDict, total=False):
     deletionStrategy: ReplicationConfigDeletionStrategy | _Text | None
     factor: int | None
 
+class _ReplicationRebalanceRequestDict(TypedDict, total=False):
+    collections: _List[_Text] | None
+    sourceNodes: _List[_Text] | None
+    targetNodes: _List[_Text] | None
+
 class _ReplicationReplicateForceDeleteRequestDict(TypedDict, total=False):
     collection: _Text | None
     dryRun: bool | None
@@ -500,6 +551,70 @@ class _RoleDict(TypedDict, total=False):
     name: _Text | None
     permissions: _List[_PermissionDict | Mapping[str, Any] | Permission] | None
 
+class _SearchBm25RequestDict(TypedDict, total=False):
+    autoLimit: int | None
+    consistencyLevel: SearchCommonConsistencyLevel | _Text | None
+    groupBy: _Text | None
+    groupedTask: _Text | None
+    limit: int | None
+    numberOfGroups: int | None
+    objectsPerGroup: int | None
+    offset: int | None
+    query: _Text | None
+    queryProperties: _List[_Text] | None
+    rerank: _SearchRerankDict | Mapping[str, Any] | SearchRerank | None
+    returnMetadata: _List[SearchCommonReturnMetadataItem | _Text] | None
+    returnProperties: _List[_Text] | None
+    returnReferences: _List[_SearchReferenceSelectorDict | Mapping[str, Any] | SearchReferenceSelector] | None
+    singlePrompt: _Text | None
+    tenant: _Text | None
+    where: _WhereFilterDict | Mapping[str, Any] | WhereFilter | None
+
+class _SearchHybridRequestDict(TypedDict, total=False):
+    alpha: float | None
+    autoLimit: int | None
+    consistencyLevel: SearchCommonConsistencyLevel | _Text | None
+    fusionType: SearchHybridRequestFusionType | _Text | None
+    groupBy: _Text | None
+    groupedTask: _Text | None
+    limit: int | None
+    maxVectorDistance: float | None
+    numberOfGroups: int | None
+    objectsPerGroup: int | None
+    offset: int | None
+    query: _Text | None
+    queryProperties: _List[_Text] | None
+    rerank: _SearchRerankDict | Mapping[str, Any] | SearchRerank | None
+    returnMetadata: _List[SearchCommonReturnMetadataItem | _Text] | None
+    returnProperties: _List[_Text] | None
+    returnReferences: _List[_SearchReferenceSelectorDict | Mapping[str, Any] | SearchReferenceSelector] | None
+    singlePrompt: _Text | None
+    targetVector: _Text | None
+    tenant: _Text | None
+    vector: Any
+    where: _WhereFilterDict | Mapping[str, Any] | WhereFilter | None
+
+class _SearchNearObjectRequestDict(TypedDict, total=False):
+    autoLimit: int | None
+    certainty: float | None
+    consistencyLevel: SearchCommonConsistencyLevel | _Text | None
+    distance: float | None
+    groupBy: _Text | None
+    groupedTask: _Text | None
+    id: _Text | None
+    limit: int | None
+    numberOfGroups: int | None
+    objectsPerGroup: int | None
+    offset: int | None
+    rerank: _SearchRerankDict | Mapping[str, Any] | SearchRerank | None
+    returnMetadata: _List[SearchCommonReturnMetadataItem | _Text] | None
+    returnProperties: _List[_Text] | None
+    returnReferences: _List[_SearchReferenceSelectorDict | Mapping[str, Any] | SearchReferenceSelector] | None
+    singlePrompt: _Text | None
+    targetVector: _Text | None
+    tenant: _Text | None
+    where: _WhereFilterDict | Mapping[str, Any] | WhereFilter | None
+
 class _SearchNearTextRequestDict(TypedDict, total=False):
     autoLimit: int | None
     certainty: float | None
@@ -515,14 +630,47 @@ class _SearchNearTextRequestDict(TypedDict, total=False):
     rerank: _SearchRerankDict | Mapping[str, Any] | SearchRerank | None
     returnMetadata: _List[SearchCommonReturnMetadataItem | _Text] | None
     returnProperties: _List[_Text] | None
+    returnReferences: _List[_SearchReferenceSelectorDict | Mapping[str, Any] | SearchReferenceSelector] | None
     singlePrompt: _Text | None
     targetVector: _Text | None
     tenant: _Text | None
     where: _WhereFilterDict | Mapping[str, Any] | WhereFilter | None
 
+class _SearchNearVectorRequestDict(TypedDict, total=False):
+    autoLimit: int | None
+    certainty: float | None
+    consistencyLevel: SearchCommonConsistencyLevel | _Text | None
+    distance: float | None
+    groupBy: _Text | None
+    groupedTask: _Text | None
+    limit: int | None
+    numberOfGroups: int | None
+    objectsPerGroup: int | None
+    offset: int | None
+    rerank: _SearchRerankDict | Mapping[str, Any] | SearchRerank | None
+    returnMetadata: _List[SearchCommonReturnMetadataItem | _Text] | None
+    returnProperties: _List[_Text] | None
+    returnReferences: _List[_SearchReferenceSelectorDict | Mapping[str, Any] | SearchReferenceSelector] | None
+    singlePrompt: _Text | None
+    targetVector: _Text | None
+    tenant: _Text | None
+    vector: Any
+    where: _WhereFilterDict | Mapping[str, Any] | WhereFilter | None
+
+class _SearchReferenceSelectorDict(TypedDict, total=False):
+    linkOn: _Text | None
+    returnMetadata: _List[SearchReferenceSelectorReturnMetadataItem | _Text] | None
+    returnProperties: _List[_Text] | None
+    returnReferences: _List[_SearchReferenceSelectorDict | Mapping[str, Any] | SearchReferenceSelector] | None
+    targetCollection: _Text | None
+
 class _SearchRerankDict(TypedDict, total=False):
     property: _Text | None
     query: _Text | None
+
+class _SetUserExpirationBodyDict(TypedDict, total=False):
+    expiresAt: _Text | None
+    neverExpires: bool | None
 
 class _ShardStatusDict(TypedDict, total=False):
     status: _Text | None
@@ -569,6 +717,10 @@ class _TokenizerUserDictConfigReplacementsItemDict(TypedDict, total=False):
     source: _Text | None
     target: _Text | None
 
+class _UserImportRequestDict(TypedDict, total=False):
+    namespace: _Text | None
+    users: _List[_DBUserCredentialDict | Mapping[str, Any] | DBUserCredential] | None
+
 class _WhereFilterDict(TypedDict, total=False):
     operands: _List[_WhereFilterDict | Mapping[str, Any] | WhereFilter] | None
     operator: WhereFilterOperator | _Text | None
@@ -593,6 +745,23 @@ class _WhereFilterGeoRangeDict(TypedDict, total=False):
 
 class _WhereFilterGeoRangeDistanceDict(TypedDict, total=False):
     max: float | None
+
+class _AggregateApi(AggregateApi):
+    @overload
+    def aggregate(self, collection: str, *, body: _AggregateRequestDict | Either | Or) -> AggregateResponse: ...
+    @overload
+    def aggregate(
+        self,
+        collection: str,
+        *,
+        body: AggregateRequest | BuiltDict[Computed],
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> AggregateResponse: ...
+    @overload
+    def aggregate(
+        self, collection: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> AggregateResponse: ...
 
 class _AliasesApi(AliasesApi):
     @overload
@@ -823,6 +992,18 @@ class _ClassificationsApi(ClassificationsApi):
     ) -> Classification: ...
     @overload
     def post(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> Classification: ...
+
+class _ExperimentalApi(ExperimentalApi):
+    @overload
+    def import_users(self, *, body: _UserImportRequestDict | Either | Or) -> UserImportResponse: ...
+    @overload
+    def import_users(
+        self, *, body: UserImportRequest | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> UserImportResponse: ...
+    @overload
+    def import_users(
+        self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> UserImportResponse: ...
 
 class _ExportApi(ExportApi):
     @overload
@@ -1202,6 +1383,22 @@ class _ReplicationApi(ReplicationApi):
         self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> ReplicationScaleApplyResponse: ...
     @overload
+    def create_rebalance_plan(
+        self, *, body: _ReplicationRebalanceRequestDict | Either | Or | None = None
+    ) -> ReplicationRebalanceCreateResponse: ...
+    @overload
+    def create_rebalance_plan(
+        self,
+        *,
+        body: ReplicationRebalanceRequest | BuiltDict[Computed] | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> ReplicationRebalanceCreateResponse: ...
+    @overload
+    def create_rebalance_plan(
+        self, *, body: Unpacked | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> ReplicationRebalanceCreateResponse: ...
+    @overload
     def force_delete_replications(
         self, *, body: _ReplicationReplicateForceDeleteRequestDict | Either | Or | None = None
     ) -> ReplicationReplicateForceDeleteResponse: ...
@@ -1358,6 +1555,51 @@ class _SchemaApi(SchemaApi):
 
 class _SearchApi(SearchApi):
     @overload
+    def bm25(self, collection: str, *, body: _SearchBm25RequestDict | Either | Or) -> SearchResponse: ...
+    @overload
+    def bm25(
+        self,
+        collection: str,
+        *,
+        body: SearchBm25Request | BuiltDict[Computed],
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> SearchResponse: ...
+    @overload
+    def bm25(
+        self, collection: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> SearchResponse: ...
+    @overload
+    def hybrid(self, collection: str, *, body: _SearchHybridRequestDict | Either | Or) -> SearchResponse: ...
+    @overload
+    def hybrid(
+        self,
+        collection: str,
+        *,
+        body: SearchHybridRequest | BuiltDict[Computed],
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> SearchResponse: ...
+    @overload
+    def hybrid(
+        self, collection: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> SearchResponse: ...
+    @overload
+    def near_object(self, collection: str, *, body: _SearchNearObjectRequestDict | Either | Or) -> SearchResponse: ...
+    @overload
+    def near_object(
+        self,
+        collection: str,
+        *,
+        body: SearchNearObjectRequest | BuiltDict[Computed],
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> SearchResponse: ...
+    @overload
+    def near_object(
+        self, collection: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> SearchResponse: ...
+    @overload
     def near_text(self, collection: str, *, body: _SearchNearTextRequestDict | Either | Or) -> SearchResponse: ...
     @overload
     def near_text(
@@ -1370,6 +1612,21 @@ class _SearchApi(SearchApi):
     ) -> SearchResponse: ...
     @overload
     def near_text(
+        self, collection: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> SearchResponse: ...
+    @overload
+    def near_vector(self, collection: str, *, body: _SearchNearVectorRequestDict | Either | Or) -> SearchResponse: ...
+    @overload
+    def near_vector(
+        self,
+        collection: str,
+        *,
+        body: SearchNearVectorRequest | BuiltDict[Computed],
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> SearchResponse: ...
+    @overload
+    def near_vector(
         self, collection: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> SearchResponse: ...
 
@@ -1414,10 +1671,27 @@ class _UsersApi(UsersApi):
     def deactivate_user(
         self, user_id: str, *, body: Unpacked | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> None: ...
+    @overload
+    def set_user_expiration(self, user_id: str, *, body: _SetUserExpirationBodyDict | Either | Or) -> None: ...
+    @overload
+    def set_user_expiration(
+        self,
+        user_id: str,
+        *,
+        body: SetUserExpirationBody | BuiltDict[Computed],
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    def set_user_expiration(
+        self, user_id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> None: ...
 
 class RestApi(rest_api.RestApi):
     """All operations of the server, by tag."""
 
+    @cached_property
+    def aggregate(self) -> _AggregateApi: ...
     @cached_property
     def aliases(self) -> _AliasesApi: ...
     @cached_property
@@ -1428,6 +1702,8 @@ class RestApi(rest_api.RestApi):
     def batch(self) -> _BatchApi: ...
     @cached_property
     def classifications(self) -> _ClassificationsApi: ...
+    @cached_property
+    def experimental(self) -> _ExperimentalApi: ...
     @cached_property
     def export(self) -> _ExportApi: ...
     @cached_property
@@ -1446,6 +1722,23 @@ class RestApi(rest_api.RestApi):
     def tokenize(self) -> _TokenizeApi: ...
     @cached_property
     def users(self) -> _UsersApi: ...
+
+class _AsyncAggregateApi(AsyncAggregateApi):
+    @overload
+    async def aggregate(self, collection: str, *, body: _AggregateRequestDict | Either | Or) -> AggregateResponse: ...
+    @overload
+    async def aggregate(
+        self,
+        collection: str,
+        *,
+        body: AggregateRequest | BuiltDict[Computed],
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> AggregateResponse: ...
+    @overload
+    async def aggregate(
+        self, collection: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> AggregateResponse: ...
 
 class _AsyncAliasesApi(AsyncAliasesApi):
     @overload
@@ -1682,6 +1975,18 @@ class _AsyncClassificationsApi(AsyncClassificationsApi):
     ) -> Classification: ...
     @overload
     async def post(self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED) -> Classification: ...
+
+class _AsyncExperimentalApi(AsyncExperimentalApi):
+    @overload
+    async def import_users(self, *, body: _UserImportRequestDict | Either | Or) -> UserImportResponse: ...
+    @overload
+    async def import_users(
+        self, *, body: UserImportRequest | BuiltDict[Computed], _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> UserImportResponse: ...
+    @overload
+    async def import_users(
+        self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> UserImportResponse: ...
 
 class _AsyncExportApi(AsyncExportApi):
     @overload
@@ -2065,6 +2370,22 @@ class _AsyncReplicationApi(AsyncReplicationApi):
         self, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> ReplicationScaleApplyResponse: ...
     @overload
+    async def create_rebalance_plan(
+        self, *, body: _ReplicationRebalanceRequestDict | Either | Or | None = None
+    ) -> ReplicationRebalanceCreateResponse: ...
+    @overload
+    async def create_rebalance_plan(
+        self,
+        *,
+        body: ReplicationRebalanceRequest | BuiltDict[Computed] | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> ReplicationRebalanceCreateResponse: ...
+    @overload
+    async def create_rebalance_plan(
+        self, *, body: Unpacked | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> ReplicationRebalanceCreateResponse: ...
+    @overload
     async def force_delete_replications(
         self, *, body: _ReplicationReplicateForceDeleteRequestDict | Either | Or | None = None
     ) -> ReplicationReplicateForceDeleteResponse: ...
@@ -2225,6 +2546,53 @@ class _AsyncSchemaApi(AsyncSchemaApi):
 
 class _AsyncSearchApi(AsyncSearchApi):
     @overload
+    async def bm25(self, collection: str, *, body: _SearchBm25RequestDict | Either | Or) -> SearchResponse: ...
+    @overload
+    async def bm25(
+        self,
+        collection: str,
+        *,
+        body: SearchBm25Request | BuiltDict[Computed],
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> SearchResponse: ...
+    @overload
+    async def bm25(
+        self, collection: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> SearchResponse: ...
+    @overload
+    async def hybrid(self, collection: str, *, body: _SearchHybridRequestDict | Either | Or) -> SearchResponse: ...
+    @overload
+    async def hybrid(
+        self,
+        collection: str,
+        *,
+        body: SearchHybridRequest | BuiltDict[Computed],
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> SearchResponse: ...
+    @overload
+    async def hybrid(
+        self, collection: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> SearchResponse: ...
+    @overload
+    async def near_object(
+        self, collection: str, *, body: _SearchNearObjectRequestDict | Either | Or
+    ) -> SearchResponse: ...
+    @overload
+    async def near_object(
+        self,
+        collection: str,
+        *,
+        body: SearchNearObjectRequest | BuiltDict[Computed],
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> SearchResponse: ...
+    @overload
+    async def near_object(
+        self, collection: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> SearchResponse: ...
+    @overload
     async def near_text(self, collection: str, *, body: _SearchNearTextRequestDict | Either | Or) -> SearchResponse: ...
     @overload
     async def near_text(
@@ -2237,6 +2605,23 @@ class _AsyncSearchApi(AsyncSearchApi):
     ) -> SearchResponse: ...
     @overload
     async def near_text(
+        self, collection: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> SearchResponse: ...
+    @overload
+    async def near_vector(
+        self, collection: str, *, body: _SearchNearVectorRequestDict | Either | Or
+    ) -> SearchResponse: ...
+    @overload
+    async def near_vector(
+        self,
+        collection: str,
+        *,
+        body: SearchNearVectorRequest | BuiltDict[Computed],
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> SearchResponse: ...
+    @overload
+    async def near_vector(
         self, collection: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> SearchResponse: ...
 
@@ -2287,10 +2672,27 @@ class _AsyncUsersApi(AsyncUsersApi):
     async def deactivate_user(
         self, user_id: str, *, body: Unpacked | None = None, _: Computed = COMPUTED, __: Computed = COMPUTED
     ) -> None: ...
+    @overload
+    async def set_user_expiration(self, user_id: str, *, body: _SetUserExpirationBodyDict | Either | Or) -> None: ...
+    @overload
+    async def set_user_expiration(
+        self,
+        user_id: str,
+        *,
+        body: SetUserExpirationBody | BuiltDict[Computed],
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+    ) -> None: ...
+    @overload
+    async def set_user_expiration(
+        self, user_id: str, *, body: Unpacked, _: Computed = COMPUTED, __: Computed = COMPUTED
+    ) -> None: ...
 
 class AsyncRestApi(async_rest_api.AsyncRestApi):
     """All operations of the server, by tag, for asyncio."""
 
+    @cached_property
+    def aggregate(self) -> _AsyncAggregateApi: ...
     @cached_property
     def aliases(self) -> _AsyncAliasesApi: ...
     @cached_property
@@ -2301,6 +2703,8 @@ class AsyncRestApi(async_rest_api.AsyncRestApi):
     def batch(self) -> _AsyncBatchApi: ...
     @cached_property
     def classifications(self) -> _AsyncClassificationsApi: ...
+    @cached_property
+    def experimental(self) -> _AsyncExperimentalApi: ...
     @cached_property
     def export(self) -> _AsyncExportApi: ...
     @cached_property

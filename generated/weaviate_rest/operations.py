@@ -8,12 +8,14 @@ from typing import TYPE_CHECKING, Any
 __all__ = [
     "activate_user",
     "add_permissions",
+    "aggregate",
     "aliases_create",
     "aliases_delete",
     "aliases_get",
     "aliases_get_alias",
     "aliases_update",
     "apply_replication_scale_plan",
+    "approve_rebalance_plan",
     "assign_role_to_group",
     "assign_role_to_user",
     "backups_cancel",
@@ -31,11 +33,13 @@ __all__ = [
     "classifications_post",
     "cluster_get_statistics",
     "create_namespace",
+    "create_rebalance_plan",
     "create_role",
     "create_user",
     "deactivate_user",
     "delete_all_replications",
     "delete_namespace",
+    "delete_rebalance_plan",
     "delete_replication",
     "delete_role",
     "delete_user",
@@ -43,12 +47,14 @@ __all__ = [
     "export_cancel",
     "export_create",
     "export_status",
+    "export_users",
     "force_delete_replications",
     "get_collection_sharding_state",
     "get_groups",
     "get_groups_for_role",
     "get_namespace",
     "get_own_info",
+    "get_rebalance_plan",
     "get_replication_scale_plan",
     "get_role",
     "get_roles",
@@ -61,11 +67,11 @@ __all__ = [
     "graphql_batch",
     "graphql_post",
     "has_permission",
+    "import_users",
     "list_all_users",
     "list_namespaces",
     "list_replication",
     "mcp_delete",
-    "mcp_get",
     "mcp_post",
     "meta_get",
     "nodes_get",
@@ -111,7 +117,13 @@ __all__ = [
     "schema_objects_shards_update",
     "schema_objects_update",
     "schema_objects_vectors_delete",
+    "search_bm25",
+    "search_hybrid",
+    "search_near_object",
     "search_near_text",
+    "search_near_vector",
+    "set_user_expiration",
+    "stop_rebalance_plan",
     "suspend_namespace",
     "tenant_exists",
     "tenants_create",
@@ -130,12 +142,14 @@ __all__ = [
 _TAGS: dict[str, str] = {
     "activate_user": "users",
     "add_permissions": "authz",
+    "aggregate": "aggregate",
     "aliases_create": "aliases",
     "aliases_delete": "aliases",
     "aliases_get": "aliases",
     "aliases_get_alias": "aliases",
     "aliases_update": "aliases",
     "apply_replication_scale_plan": "replication",
+    "approve_rebalance_plan": "replication",
     "assign_role_to_group": "authz",
     "assign_role_to_user": "authz",
     "backups_cancel": "backups",
@@ -153,11 +167,13 @@ _TAGS: dict[str, str] = {
     "classifications_post": "classifications",
     "cluster_get_statistics": "cluster",
     "create_namespace": "namespaces",
+    "create_rebalance_plan": "replication",
     "create_role": "authz",
     "create_user": "users",
     "deactivate_user": "users",
     "delete_all_replications": "replication",
     "delete_namespace": "namespaces",
+    "delete_rebalance_plan": "replication",
     "delete_replication": "replication",
     "delete_role": "authz",
     "delete_user": "users",
@@ -165,12 +181,14 @@ _TAGS: dict[str, str] = {
     "export_cancel": "export",
     "export_create": "export",
     "export_status": "export",
+    "export_users": "experimental",
     "force_delete_replications": "replication",
     "get_collection_sharding_state": "replication",
     "get_groups": "authz",
     "get_groups_for_role": "authz",
     "get_namespace": "namespaces",
     "get_own_info": "users",
+    "get_rebalance_plan": "replication",
     "get_replication_scale_plan": "replication",
     "get_role": "authz",
     "get_roles": "authz",
@@ -183,11 +201,11 @@ _TAGS: dict[str, str] = {
     "graphql_batch": "graphql",
     "graphql_post": "graphql",
     "has_permission": "authz",
+    "import_users": "experimental",
     "list_all_users": "users",
     "list_namespaces": "namespaces",
     "list_replication": "replication",
     "mcp_delete": "mcp",
-    "mcp_get": "mcp",
     "mcp_post": "mcp",
     "meta_get": "meta",
     "nodes_get": "nodes",
@@ -233,7 +251,13 @@ _TAGS: dict[str, str] = {
     "schema_objects_shards_update": "schema",
     "schema_objects_update": "schema",
     "schema_objects_vectors_delete": "schema",
+    "search_bm25": "search",
+    "search_hybrid": "search",
+    "search_near_object": "search",
     "search_near_text": "search",
+    "search_near_vector": "search",
+    "set_user_expiration": "users",
+    "stop_rebalance_plan": "replication",
     "suspend_namespace": "namespaces",
     "tenant_exists": "schema",
     "tenants_create": "schema",
@@ -250,6 +274,7 @@ _TAGS: dict[str, str] = {
 }
 
 if TYPE_CHECKING:
+    from .api.aggregate import aggregate
     from .api.aliases import aliases_create, aliases_delete, aliases_get, aliases_get_alias, aliases_update
     from .api.authz import (
         add_permissions,
@@ -284,9 +309,10 @@ if TYPE_CHECKING:
     from .api.classifications import classifications_get, classifications_post
     from .api.cluster import cluster_get_statistics
     from .api.distributed_tasks import distributed_tasks_get
+    from .api.experimental import export_users, import_users
     from .api.export import export_cancel, export_create, export_status
     from .api.graphql import graphql_batch, graphql_post
-    from .api.mcp import mcp_delete, mcp_get, mcp_post
+    from .api.mcp import mcp_delete, mcp_post
     from .api.meta import meta_get, weaviate_root
     from .api.namespaces import (
         create_namespace,
@@ -321,15 +347,20 @@ if TYPE_CHECKING:
     )
     from .api.replication import (
         apply_replication_scale_plan,
+        approve_rebalance_plan,
         cancel_replication,
+        create_rebalance_plan,
         delete_all_replications,
+        delete_rebalance_plan,
         delete_replication,
         force_delete_replications,
         get_collection_sharding_state,
+        get_rebalance_plan,
         get_replication_scale_plan,
         list_replication,
         replicate,
         replication_details,
+        stop_rebalance_plan,
     )
     from .api.schema import (
         schema_dump,
@@ -354,7 +385,7 @@ if TYPE_CHECKING:
         tenants_get_one,
         tenants_update,
     )
-    from .api.search import search_near_text
+    from .api.search import search_bm25, search_hybrid, search_near_object, search_near_text, search_near_vector
     from .api.tokenize import tokenize
     from .api.users import (
         activate_user,
@@ -365,6 +396,7 @@ if TYPE_CHECKING:
         get_user_info,
         list_all_users,
         rotate_user_api_key,
+        set_user_expiration,
     )
     from .api.well_known import (
         weaviate_wellknown_liveness,

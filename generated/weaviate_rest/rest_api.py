@@ -6,6 +6,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
+    from .facade.aggregate import AggregateApi
     from .facade.aliases import AliasesApi
     from .facade.authz import AuthzApi
     from .facade.backups import BackupsApi
@@ -13,6 +14,7 @@ if TYPE_CHECKING:
     from .facade.classifications import ClassificationsApi
     from .facade.cluster import ClusterApi
     from .facade.distributed_tasks import DistributedTasksApi
+    from .facade.experimental import ExperimentalApi
     from .facade.export import ExportApi
     from .facade.graphql import GraphqlApi
     from .facade.mcp import McpApi
@@ -34,6 +36,12 @@ class RestApi:
 
     def __init__(self, transport: Transport) -> None:
         self._transport = transport
+
+    @cached_property
+    def aggregate(self) -> AggregateApi:
+        from .facade.aggregate import AggregateApi
+
+        return AggregateApi(self._transport)
 
     @cached_property
     def aliases(self) -> AliasesApi:
@@ -76,6 +84,12 @@ class RestApi:
         from .facade.distributed_tasks import DistributedTasksApi
 
         return DistributedTasksApi(self._transport)
+
+    @cached_property
+    def experimental(self) -> ExperimentalApi:
+        from .facade.experimental import ExperimentalApi
+
+        return ExperimentalApi(self._transport)
 
     @cached_property
     def export(self) -> ExportApi:

@@ -11,6 +11,7 @@ from typing import Final, TypeAlias
 Shape: TypeAlias = "str | list[Shape] | dict[str, Shape]"
 
 BODIES: Final[Mapping[str, Shape]] = {
+    "POST /aggregate/{collection}": "AggregateRequest",
     "POST /aliases": "Alias",
     "PUT /aliases/{aliasName}": {
         "class": "string",
@@ -48,6 +49,7 @@ BODIES: Final[Mapping[str, Shape]] = {
     },
     "POST /batch/references": ["BatchReference"],
     "POST /classifications": "Classification",
+    "POST /experimental/import-db-users": "UserImportRequest",
     "POST /export/{backend}": "ExportCreateRequest",
     "POST /graphql": "GraphQLQuery",
     "POST /graphql/batch": "GraphQLQueries",
@@ -65,6 +67,7 @@ BODIES: Final[Mapping[str, Shape]] = {
     "DELETE /objects/{id}/references/{propertyName}": "SingleRef",
     "POST /objects/{id}/references/{propertyName}": "SingleRef",
     "PUT /objects/{id}/references/{propertyName}": "MultipleRef",
+    "POST /replication/rebalance": "ReplicationRebalanceRequest",
     "POST /replication/replicate": "ReplicationReplicateReplicaRequest",
     "POST /replication/replicate/force-delete": "ReplicationReplicateForceDeleteRequest",
     "POST /replication/scale": "ReplicationScalePlan",
@@ -77,14 +80,23 @@ BODIES: Final[Mapping[str, Shape]] = {
     "DELETE /schema/{className}/tenants": ["string"],
     "POST /schema/{className}/tenants": ["Tenant"],
     "PUT /schema/{className}/tenants": ["Tenant"],
+    "POST /search/{collection}/bm25": "SearchBm25Request",
+    "POST /search/{collection}/hybrid": "SearchHybridRequest",
+    "POST /search/{collection}/near-object": "SearchNearObjectRequest",
     "POST /search/{collection}/near-text": "SearchNearTextRequest",
+    "POST /search/{collection}/near-vector": "SearchNearVectorRequest",
     "POST /tokenize": "TokenizeRequest",
     "POST /users/db/{user_id}": {
         "createTime": "string",
+        "expiresAt": "string",
         "import": "boolean",
     },
     "POST /users/db/{user_id}/deactivate": {
         "revoke_key": "boolean",
+    },
+    "PUT /users/db/{user_id}/expiration": {
+        "expiresAt": "string",
+        "neverExpires": "boolean",
     },
 }
 """The body of each operation that has one."""
@@ -92,6 +104,15 @@ BODIES: Final[Mapping[str, Shape]] = {
 SCHEMAS: Final[Mapping[str, Shape]] = {
     "AdditionalProperties": {
         "*": "any",
+    },
+    "AggregateRequest": {
+        "groupBy": "string",
+        "limit": "integer",
+        "objectLimit": "integer",
+        "over": "any",
+        "returnMetrics": ["string"],
+        "tenant": "string",
+        "where": "WhereFilter",
     },
     "Alias": {
         "alias": "string",
@@ -108,12 +129,15 @@ SCHEMAS: Final[Mapping[str, Shape]] = {
         "CompressionLevel": "string",
         "Endpoint": "string",
         "Path": "string",
+        "dedupeConvergenceTimeoutSeconds": "integer",
+        "dedupeReplicas": "boolean",
     },
     "BackupCreateRequest": {
         "config": "BackupConfig",
         "exclude": ["string"],
         "id": "string",
         "include": ["string"],
+        "includeRoles": ["string"],
         "includeUsers": ["string"],
         "incremental_base_backup_id": "string",
     },
@@ -181,6 +205,17 @@ SCHEMAS: Final[Mapping[str, Shape]] = {
         "countSucceeded": "integer",
         "started": "string",
     },
+    "DBUserCredential": {
+        "active": "boolean",
+        "apiKeyFirstLetters": "string",
+        "createdAt": "string",
+        "expiresAt": "string",
+        "namespace": "string",
+        "secureHash": "string",
+        "status": "string",
+        "userId": "string",
+        "userIdentifier": "string",
+    },
     "ExportCreateRequest": {
         "exclude": ["string"],
         "file_format": "string",
@@ -223,9 +258,11 @@ SCHEMAS: Final[Mapping[str, Shape]] = {
     "MultipleRef": ["SingleRef"],
     "NamespaceCreateRequest": {
         "home_node": "string",
+        "home_nodes": ["string"],
     },
     "NamespaceUpdateRequest": {
         "home_node": "string",
+        "home_nodes": ["string"],
     },
     "NestedProperty": {
         "dataType": ["string"],
@@ -352,6 +389,11 @@ SCHEMAS: Final[Mapping[str, Shape]] = {
         "deletionStrategy": "string",
         "factor": "integer",
     },
+    "ReplicationRebalanceRequest": {
+        "collections": ["string"],
+        "sourceNodes": ["string"],
+        "targetNodes": ["string"],
+    },
     "ReplicationReplicateForceDeleteRequest": {
         "collection": "string",
         "dryRun": "boolean",
@@ -390,7 +432,11 @@ SCHEMAS: Final[Mapping[str, Shape]] = {
         "name": "string",
         "permissions": ["Permission"],
     },
+    "SearchBm25Request": "any",
+    "SearchHybridRequest": "any",
+    "SearchNearObjectRequest": "any",
     "SearchNearTextRequest": "any",
+    "SearchNearVectorRequest": "any",
     "ShardStatus": {
         "status": "string",
     },
@@ -430,6 +476,10 @@ SCHEMAS: Final[Mapping[str, Shape]] = {
             "target": "string",
         }],
         "tokenizer": "string",
+    },
+    "UserImportRequest": {
+        "namespace": "string",
+        "users": ["DBUserCredential"],
     },
     "UserTypeInput": "string",
     "Vector": "any",

@@ -12,7 +12,7 @@ if TYPE_CHECKING:
 
     from weaviate.connect.generated_api import PicklableModule
 
-_TRANSLATED = (1, 39, 0)
+TRANSLATED = (1, 41, 3)
 """The server version whose fields `weaviate.search` translates by hand. Newer fields are matched by name."""
 
 
@@ -62,7 +62,7 @@ class MessageTables:
 
         That translation is written by hand for one server version. These names come from later server versions.
         """
-        later = {place for place, since in INSTALLED.since.items() if release_numbers(since) > _TRANSLATED}
+        later = {place for place, since in INSTALLED.since.items() if release_numbers(since) > TRANSLATED}
         if self is INSTALLED and not later:
             return {}
         known = {f"{owner}.{name}" for owner, names in INSTALLED.numbers.items() for name in names} - later

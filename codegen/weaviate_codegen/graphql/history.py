@@ -42,6 +42,7 @@ ARRIVALS = (
     Arrival("1.29", r"(nearVector|hybrid)\.vector|vectors\.\*", "multi-vectors need a custom scalar", "[Float]"),
     Arrival("1.33", r"operator=ContainsNone", "a new filter operator"),
     Arrival("1.37", r"^_additional\.queryProfile", "the profiling of queries"),
+    Arrival("1.40", r"^_additional\.generate(\(\w+\))?\.(digitalocean|meta)\b.*", "patches added them: 1.39.2, 1.39.3"),
 )
 """The known changes, oldest first. An unlisted new path arrives with its parent, or else with its first snapshot."""
 

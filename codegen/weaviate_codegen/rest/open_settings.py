@@ -1,6 +1,6 @@
 """Schemas for the settings of vector indexes, shards and modules, which the OpenAPI document leaves untyped.
 
-They follow https://github.com/weaviate/weaviate/tree/v1.39.0/entities/vectorindex and the file `class_settings.go` of
+They follow https://github.com/weaviate/weaviate/tree/v1.41.3/entities/vectorindex and the file `class_settings.go` of
 each module.
 """
 
@@ -22,11 +22,11 @@ _VECTORIZERS = {
     "model2vec morph nvidia octoai ollama openai palm transformers voyageai weaviate",
 }
 _OTHER_MODULES = {
-    "generative": "anthropic anyscale aws cohere contextualai databricks deepseek friendliai google mistral nvidia "
-    "octoai ollama openai palm xai",
+    "generative": "anthropic anyscale aws cohere contextualai databricks deepseek digitalocean friendliai google "
+    "meta mistral nvidia octoai ollama openai palm xai",
     "ner": "transformers",
     "qna": "openai transformers",
-    "reranker": "cohere contextualai jinaai nvidia transformers voyageai",
+    "reranker": "cohere contextualai digitalocean jinaai nvidia openai transformers typesafeai voyageai",
     "sum": "transformers",
     "text": "spellcheck",
 }
@@ -69,8 +69,9 @@ def _index_schemas() -> Json:
             **dict.fromkeys(("bq", "pq", "rq", "sq"), _ref("CompressionConfig")),
         ),
         "CompressionConfig": _object(
-            boolean="bitCompression cache enabled",
+            boolean="bitCompression cache centering enabled",
             integer="bits centroids rescoreLimit segments trainingLimit",
+            number="rescoreFactor",
             encoder=_ref("EncoderConfig"),
         ),
         "EncoderConfig": _object(distribution=_enum("log-normal normal"), type=_enum("kmeans tile")),

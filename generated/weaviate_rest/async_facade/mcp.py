@@ -25,15 +25,6 @@ class AsyncMcpApi:
 
         return await self._transport.execute(build())
 
-    async def get(self) -> None:
-        """Open the event stream of the Model Context Protocol.
-
-        `GET /mcp`
-        """
-        from ..api.mcp.mcp_get import build
-
-        return await self._transport.execute(build())
-
     async def post(self) -> None:
         """Send a message of the Model Context Protocol.
 

@@ -7,6 +7,9 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from ..models.replication_rebalance_create_response import ReplicationRebalanceCreateResponse
+    from ..models.replication_rebalance_plan import ReplicationRebalancePlan
+    from ..models.replication_rebalance_request import ReplicationRebalanceRequest
     from ..models.replication_replicate_details_replica_response import ReplicationReplicateDetailsReplicaResponse
     from ..models.replication_replicate_force_delete_request import ReplicationReplicateForceDeleteRequest
     from ..models.replication_replicate_force_delete_response import ReplicationReplicateForceDeleteResponse
@@ -37,6 +40,15 @@ class AsyncReplicationApi:
 
         return await self._transport.execute(build(body=body))
 
+    async def approve_rebalance_plan(self) -> None:
+        """Approve the plan that evens out the replicas of the nodes.
+
+        `POST /replication/rebalance/approve`
+        """
+        from ..api.replication.approve_rebalance_plan import build
+
+        return await self._transport.execute(build())
+
     async def cancel_replication(self, id: str) -> None:
         """Stop a replica movement.
 
@@ -46,12 +58,32 @@ class AsyncReplicationApi:
 
         return await self._transport.execute(build(id))
 
+    async def create_rebalance_plan(
+        self, *, body: ReplicationRebalanceRequest | Mapping[str, Any] | None = None
+    ) -> ReplicationRebalanceCreateResponse:
+        """Start to plan how to even out the replicas of the nodes.
+
+        `POST /replication/rebalance`
+        """
+        from ..api.replication.create_rebalance_plan import build
+
+        return await self._transport.execute(build(body=body))
+
     async def delete_all_replications(self) -> None:
         """Cancel and remove all replica movements.
 
         `DELETE /replication/replicate`
         """
         from ..api.replication.delete_all_replications import build
+
+        return await self._transport.execute(build())
+
+    async def delete_rebalance_plan(self) -> None:
+        """Remove the plan that evens out the replicas of the nodes.
+
+        `DELETE /replication/rebalance`
+        """
+        from ..api.replication.delete_rebalance_plan import build
 
         return await self._transport.execute(build())
 
@@ -85,6 +117,15 @@ class AsyncReplicationApi:
         from ..api.replication.get_collection_sharding_state import build
 
         return await self._transport.execute(build(collection=collection, shard=shard))
+
+    async def get_rebalance_plan(self, *, consistency: bool | None = None) -> ReplicationRebalancePlan:
+        """Return the plan that evens out the replicas of the nodes.
+
+        `GET /replication/rebalance`
+        """
+        from ..api.replication.get_rebalance_plan import build
+
+        return await self._transport.execute(build(consistency=consistency))
 
     async def get_replication_scale_plan(self, *, collection: str, replication_factor: int) -> ReplicationScalePlan:
         """Return a plan that changes the replication factor of a class.
@@ -134,3 +175,12 @@ class AsyncReplicationApi:
         from ..api.replication.replication_details import build
 
         return await self._transport.execute(build(id, include_history=include_history))
+
+    async def stop_rebalance_plan(self) -> None:
+        """Stop planning how to even out the replicas of the nodes.
+
+        `POST /replication/rebalance/stop`
+        """
+        from ..api.replication.stop_rebalance_plan import build
+
+        return await self._transport.execute(build())

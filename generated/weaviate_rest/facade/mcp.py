@@ -25,15 +25,6 @@ class McpApi:
 
         return self._transport.execute(build())
 
-    def get(self) -> None:
-        """Open the event stream of the Model Context Protocol.
-
-        `GET /mcp`
-        """
-        from ..api.mcp.mcp_get import build
-
-        return self._transport.execute(build())
-
     def post(self) -> None:
         """Send a message of the Model Context Protocol.
 

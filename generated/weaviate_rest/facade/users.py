@@ -10,6 +10,7 @@ if TYPE_CHECKING:
     from ..models.create_user_body import CreateUserBody
     from ..models.db_user_info import DBUserInfo
     from ..models.deactivate_user_body import DeactivateUserBody
+    from ..models.set_user_expiration_body import SetUserExpirationBody
     from ..models.user_api_key import UserApiKey
     from ..models.user_own_info import UserOwnInfo
     from ..operation import Transport
@@ -94,3 +95,12 @@ class UsersApi:
         from ..api.users.rotate_user_api_key import build
 
         return self._transport.execute(build(user_id))
+
+    def set_user_expiration(self, user_id: str, *, body: SetUserExpirationBody | Mapping[str, Any]) -> None:
+        """Set or clear the time at which the API key of a user expires.
+
+        `PUT /users/db/{user_id}/expiration`
+        """
+        from ..api.users.set_user_expiration import build
+
+        return self._transport.execute(build(user_id, body=body))

@@ -7,6 +7,10 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from .add_permissions_body import AddPermissionsBody
     from .additional_properties import AdditionalProperties
+    from .aggregate_group import AggregateGroup
+    from .aggregate_grouped_by import AggregateGroupedBy
+    from .aggregate_request import AggregateRequest
+    from .aggregate_response import AggregateResponse
     from .alias import Alias
     from .alias_response import AliasResponse
     from .aliases_update_body import AliasesUpdateBody
@@ -44,12 +48,6 @@ if TYPE_CHECKING:
     from .batch_reference_response_result_status import BatchReferenceResponseResultStatus
     from .batch_stats import BatchStats
     from .bm25_config import BM25Config
-    from .c11y_extension import C11YExtension
-    from .c11y_nearest_neighbors_item import C11YNearestNeighborsItem
-    from .c11y_words_response import C11YWordsResponse
-    from .c11y_words_response_concatenated_word import C11YWordsResponseConcatenatedWord
-    from .c11y_words_response_individual_words_item import C11YWordsResponseIndividualWordsItem
-    from .c11y_words_response_individual_words_item_info import C11YWordsResponseIndividualWordsItemInfo
     from .class_ import Class
     from .class_vector_config import ClassVectorConfig
     from .classification import Classification
@@ -58,12 +56,15 @@ if TYPE_CHECKING:
     from .classification_status import ClassificationStatus
     from .cluster_statistics_response import ClusterStatisticsResponse
     from .create_user_body import CreateUserBody
+    from .db_user_credential import DBUserCredential
+    from .db_user_credential_status import DBUserCredentialStatus
     from .db_user_info import DBUserInfo
     from .db_user_info_db_user_type import DBUserInfoDbUserType
     from .deactivate_user_body import DeactivateUserBody
     from .deprecation import Deprecation
     from .distributed_task import DistributedTask
-    from .distributed_task_unit import DistributedTaskUnit
+    from .distributed_task_unit_summary import DistributedTaskUnitSummary
+    from .distributed_task_unit_summary_counts import DistributedTaskUnitSummaryCounts
     from .distributed_tasks import DistributedTasks
     from .error_response import ErrorResponse
     from .error_response_error_item import ErrorResponseErrorItem
@@ -100,7 +101,10 @@ if TYPE_CHECKING:
     from .inverted_index_config import InvertedIndexConfig
     from .inverted_index_config_stopword_presets import InvertedIndexConfigStopwordPresets
     from .link import Link
+    from .mcp_delete_response_503 import McpDeleteResponse503
+    from .mcp_post_response_503 import McpPostResponse503
     from .meta import Meta
+    from .meta_license import MetaLicense
     from .multi_tenancy_config import MultiTenancyConfig
     from .namespace import Namespace
     from .namespace_create_request import NamespaceCreateRequest
@@ -148,6 +152,14 @@ if TYPE_CHECKING:
     from .replication_async_config import ReplicationAsyncConfig
     from .replication_config import ReplicationConfig
     from .replication_config_deletion_strategy import ReplicationConfigDeletionStrategy
+    from .replication_rebalance_create_response import ReplicationRebalanceCreateResponse
+    from .replication_rebalance_plan import ReplicationRebalancePlan
+    from .replication_rebalance_plan_baseline_item import ReplicationRebalancePlanBaselineItem
+    from .replication_rebalance_plan_drafting_item import ReplicationRebalancePlanDraftingItem
+    from .replication_rebalance_plan_drafting_item_status import ReplicationRebalancePlanDraftingItemStatus
+    from .replication_rebalance_plan_nodes_item import ReplicationRebalancePlanNodesItem
+    from .replication_rebalance_plan_state import ReplicationRebalancePlanState
+    from .replication_rebalance_request import ReplicationRebalanceRequest
     from .replication_replicate_details_replica_response import ReplicationReplicateDetailsReplicaResponse
     from .replication_replicate_details_replica_response_type import ReplicationReplicateDetailsReplicaResponseType
     from .replication_replicate_details_replica_status import ReplicationReplicateDetailsReplicaStatus
@@ -185,20 +197,33 @@ if TYPE_CHECKING:
     from .schema_objects_index_rebuild_index_name import SchemaObjectsIndexRebuildIndexName
     from .schema_objects_index_upsert_index_name import SchemaObjectsIndexUpsertIndexName
     from .schema_objects_properties_delete_index_name import SchemaObjectsPropertiesDeleteIndexName
+    from .search_bm_25_request import SearchBm25Request
     from .search_common import SearchCommon
     from .search_common_consistency_level import SearchCommonConsistencyLevel
     from .search_common_return_metadata_item import SearchCommonReturnMetadataItem
+    from .search_hybrid_request import SearchHybridRequest
+    from .search_hybrid_request_fusion_type import SearchHybridRequestFusionType
+    from .search_near_object_request import SearchNearObjectRequest
     from .search_near_text_request import SearchNearTextRequest
+    from .search_near_vector_request import SearchNearVectorRequest
+    from .search_reference_selector import SearchReferenceSelector
+    from .search_reference_selector_return_metadata_item import SearchReferenceSelectorReturnMetadataItem
     from .search_rerank import SearchRerank
     from .search_response import SearchResponse
     from .search_result_metadata import SearchResultMetadata
     from .search_result_object import SearchResultObject
     from .search_result_object_properties import SearchResultObjectProperties
     from .search_result_object_references import SearchResultObjectReferences
+    from .search_result_reference import SearchResultReference
+    from .search_result_reference_metadata import SearchResultReferenceMetadata
+    from .search_result_reference_properties import SearchResultReferenceProperties
+    from .search_result_reference_references import SearchResultReferenceReferences
+    from .set_user_expiration_body import SetUserExpirationBody
     from .shard_progress import ShardProgress
     from .shard_progress_status import ShardProgressStatus
     from .shard_status import ShardStatus
     from .shard_status_get_response import ShardStatusGetResponse
+    from .shard_status_get_response_per_node_status import ShardStatusGetResponsePerNodeStatus
     from .single_ref import SingleRef
     from .statistics import Statistics
     from .statistics_status import StatisticsStatus
@@ -216,6 +241,11 @@ if TYPE_CHECKING:
     from .usage_limit_exceeded_response_error_code import UsageLimitExceededResponseErrorCode
     from .usage_limit_exceeded_response_limit import UsageLimitExceededResponseLimit
     from .user_api_key import UserApiKey
+    from .user_export_response import UserExportResponse
+    from .user_import_request import UserImportRequest
+    from .user_import_response import UserImportResponse
+    from .user_import_result import UserImportResult
+    from .user_import_result_status import UserImportResultStatus
     from .user_own_info import UserOwnInfo
     from .user_type_input import UserTypeInput
     from .user_type_output import UserTypeOutput
@@ -231,6 +261,10 @@ if TYPE_CHECKING:
 __all__ = [  # noqa: RUF022 - `--check` fails after ruff has sorted it
     "AddPermissionsBody",
     "AdditionalProperties",
+    "AggregateGroup",
+    "AggregateGroupedBy",
+    "AggregateRequest",
+    "AggregateResponse",
     "Alias",
     "AliasResponse",
     "AliasesUpdateBody",
@@ -268,12 +302,6 @@ __all__ = [  # noqa: RUF022 - `--check` fails after ruff has sorted it
     "BatchReferenceResponseResultStatus",
     "BatchStats",
     "BM25Config",
-    "C11YExtension",
-    "C11YNearestNeighborsItem",
-    "C11YWordsResponse",
-    "C11YWordsResponseConcatenatedWord",
-    "C11YWordsResponseIndividualWordsItem",
-    "C11YWordsResponseIndividualWordsItemInfo",
     "Class",
     "ClassVectorConfig",
     "Classification",
@@ -282,12 +310,15 @@ __all__ = [  # noqa: RUF022 - `--check` fails after ruff has sorted it
     "ClassificationStatus",
     "ClusterStatisticsResponse",
     "CreateUserBody",
+    "DBUserCredential",
+    "DBUserCredentialStatus",
     "DBUserInfo",
     "DBUserInfoDbUserType",
     "DeactivateUserBody",
     "Deprecation",
     "DistributedTask",
-    "DistributedTaskUnit",
+    "DistributedTaskUnitSummary",
+    "DistributedTaskUnitSummaryCounts",
     "DistributedTasks",
     "ErrorResponse",
     "ErrorResponseErrorItem",
@@ -322,7 +353,10 @@ __all__ = [  # noqa: RUF022 - `--check` fails after ruff has sorted it
     "InvertedIndexConfig",
     "InvertedIndexConfigStopwordPresets",
     "Link",
+    "McpDeleteResponse503",
+    "McpPostResponse503",
     "Meta",
+    "MetaLicense",
     "MultiTenancyConfig",
     "Namespace",
     "NamespaceCreateRequest",
@@ -370,6 +404,14 @@ __all__ = [  # noqa: RUF022 - `--check` fails after ruff has sorted it
     "ReplicationAsyncConfig",
     "ReplicationConfig",
     "ReplicationConfigDeletionStrategy",
+    "ReplicationRebalanceCreateResponse",
+    "ReplicationRebalancePlan",
+    "ReplicationRebalancePlanBaselineItem",
+    "ReplicationRebalancePlanDraftingItem",
+    "ReplicationRebalancePlanDraftingItemStatus",
+    "ReplicationRebalancePlanNodesItem",
+    "ReplicationRebalancePlanState",
+    "ReplicationRebalanceRequest",
     "ReplicationReplicateDetailsReplicaResponse",
     "ReplicationReplicateDetailsReplicaResponseType",
     "ReplicationReplicateDetailsReplicaStatus",
@@ -403,20 +445,33 @@ __all__ = [  # noqa: RUF022 - `--check` fails after ruff has sorted it
     "SchemaObjectsIndexRebuildIndexName",
     "SchemaObjectsIndexUpsertIndexName",
     "SchemaObjectsPropertiesDeleteIndexName",
+    "SearchBm25Request",
     "SearchCommon",
     "SearchCommonConsistencyLevel",
     "SearchCommonReturnMetadataItem",
+    "SearchHybridRequest",
+    "SearchHybridRequestFusionType",
+    "SearchNearObjectRequest",
     "SearchNearTextRequest",
+    "SearchNearVectorRequest",
+    "SearchReferenceSelector",
+    "SearchReferenceSelectorReturnMetadataItem",
     "SearchRerank",
     "SearchResponse",
     "SearchResultMetadata",
     "SearchResultObject",
     "SearchResultObjectProperties",
     "SearchResultObjectReferences",
+    "SearchResultReference",
+    "SearchResultReferenceMetadata",
+    "SearchResultReferenceProperties",
+    "SearchResultReferenceReferences",
+    "SetUserExpirationBody",
     "ShardProgress",
     "ShardProgressStatus",
     "ShardStatus",
     "ShardStatusGetResponse",
+    "ShardStatusGetResponsePerNodeStatus",
     "SingleRef",
     "Statistics",
     "StatisticsStatus",
@@ -434,6 +489,11 @@ __all__ = [  # noqa: RUF022 - `--check` fails after ruff has sorted it
     "UsageLimitExceededResponseErrorCode",
     "UsageLimitExceededResponseLimit",
     "UserApiKey",
+    "UserExportResponse",
+    "UserImportRequest",
+    "UserImportResponse",
+    "UserImportResult",
+    "UserImportResultStatus",
     "UserOwnInfo",
     "UserTypeInput",
     "UserTypeOutput",
@@ -450,6 +510,10 @@ __all__ = [  # noqa: RUF022 - `--check` fails after ruff has sorted it
 _MODULES = {
     "AddPermissionsBody": "add_permissions_body",
     "AdditionalProperties": "additional_properties",
+    "AggregateGroup": "aggregate_group",
+    "AggregateGroupedBy": "aggregate_grouped_by",
+    "AggregateRequest": "aggregate_request",
+    "AggregateResponse": "aggregate_response",
     "Alias": "alias",
     "AliasResponse": "alias_response",
     "AliasesUpdateBody": "aliases_update_body",
@@ -487,12 +551,6 @@ _MODULES = {
     "BatchReferenceResponseResultStatus": "batch_reference_response_result_status",
     "BatchStats": "batch_stats",
     "BM25Config": "bm25_config",
-    "C11YExtension": "c11y_extension",
-    "C11YNearestNeighborsItem": "c11y_nearest_neighbors_item",
-    "C11YWordsResponse": "c11y_words_response",
-    "C11YWordsResponseConcatenatedWord": "c11y_words_response_concatenated_word",
-    "C11YWordsResponseIndividualWordsItem": "c11y_words_response_individual_words_item",
-    "C11YWordsResponseIndividualWordsItemInfo": "c11y_words_response_individual_words_item_info",
     "Class": "class_",
     "ClassVectorConfig": "class_vector_config",
     "Classification": "classification",
@@ -501,12 +559,15 @@ _MODULES = {
     "ClassificationStatus": "classification_status",
     "ClusterStatisticsResponse": "cluster_statistics_response",
     "CreateUserBody": "create_user_body",
+    "DBUserCredential": "db_user_credential",
+    "DBUserCredentialStatus": "db_user_credential_status",
     "DBUserInfo": "db_user_info",
     "DBUserInfoDbUserType": "db_user_info_db_user_type",
     "DeactivateUserBody": "deactivate_user_body",
     "Deprecation": "deprecation",
     "DistributedTask": "distributed_task",
-    "DistributedTaskUnit": "distributed_task_unit",
+    "DistributedTaskUnitSummary": "distributed_task_unit_summary",
+    "DistributedTaskUnitSummaryCounts": "distributed_task_unit_summary_counts",
     "DistributedTasks": "distributed_tasks",
     "ErrorResponse": "error_response",
     "ErrorResponseErrorItem": "error_response_error_item",
@@ -541,7 +602,10 @@ _MODULES = {
     "InvertedIndexConfig": "inverted_index_config",
     "InvertedIndexConfigStopwordPresets": "inverted_index_config_stopword_presets",
     "Link": "link",
+    "McpDeleteResponse503": "mcp_delete_response_503",
+    "McpPostResponse503": "mcp_post_response_503",
     "Meta": "meta",
+    "MetaLicense": "meta_license",
     "MultiTenancyConfig": "multi_tenancy_config",
     "Namespace": "namespace",
     "NamespaceCreateRequest": "namespace_create_request",
@@ -589,6 +653,14 @@ _MODULES = {
     "ReplicationAsyncConfig": "replication_async_config",
     "ReplicationConfig": "replication_config",
     "ReplicationConfigDeletionStrategy": "replication_config_deletion_strategy",
+    "ReplicationRebalanceCreateResponse": "replication_rebalance_create_response",
+    "ReplicationRebalancePlan": "replication_rebalance_plan",
+    "ReplicationRebalancePlanBaselineItem": "replication_rebalance_plan_baseline_item",
+    "ReplicationRebalancePlanDraftingItem": "replication_rebalance_plan_drafting_item",
+    "ReplicationRebalancePlanDraftingItemStatus": "replication_rebalance_plan_drafting_item_status",
+    "ReplicationRebalancePlanNodesItem": "replication_rebalance_plan_nodes_item",
+    "ReplicationRebalancePlanState": "replication_rebalance_plan_state",
+    "ReplicationRebalanceRequest": "replication_rebalance_request",
     "ReplicationReplicateDetailsReplicaResponse": "replication_replicate_details_replica_response",
     "ReplicationReplicateDetailsReplicaResponseType": "replication_replicate_details_replica_response_type",
     "ReplicationReplicateDetailsReplicaStatus": "replication_replicate_details_replica_status",
@@ -622,20 +694,33 @@ _MODULES = {
     "SchemaObjectsIndexRebuildIndexName": "schema_objects_index_rebuild_index_name",
     "SchemaObjectsIndexUpsertIndexName": "schema_objects_index_upsert_index_name",
     "SchemaObjectsPropertiesDeleteIndexName": "schema_objects_properties_delete_index_name",
+    "SearchBm25Request": "search_bm_25_request",
     "SearchCommon": "search_common",
     "SearchCommonConsistencyLevel": "search_common_consistency_level",
     "SearchCommonReturnMetadataItem": "search_common_return_metadata_item",
+    "SearchHybridRequest": "search_hybrid_request",
+    "SearchHybridRequestFusionType": "search_hybrid_request_fusion_type",
+    "SearchNearObjectRequest": "search_near_object_request",
     "SearchNearTextRequest": "search_near_text_request",
+    "SearchNearVectorRequest": "search_near_vector_request",
+    "SearchReferenceSelector": "search_reference_selector",
+    "SearchReferenceSelectorReturnMetadataItem": "search_reference_selector_return_metadata_item",
     "SearchRerank": "search_rerank",
     "SearchResponse": "search_response",
     "SearchResultMetadata": "search_result_metadata",
     "SearchResultObject": "search_result_object",
     "SearchResultObjectProperties": "search_result_object_properties",
     "SearchResultObjectReferences": "search_result_object_references",
+    "SearchResultReference": "search_result_reference",
+    "SearchResultReferenceMetadata": "search_result_reference_metadata",
+    "SearchResultReferenceProperties": "search_result_reference_properties",
+    "SearchResultReferenceReferences": "search_result_reference_references",
+    "SetUserExpirationBody": "set_user_expiration_body",
     "ShardProgress": "shard_progress",
     "ShardProgressStatus": "shard_progress_status",
     "ShardStatus": "shard_status",
     "ShardStatusGetResponse": "shard_status_get_response",
+    "ShardStatusGetResponsePerNodeStatus": "shard_status_get_response_per_node_status",
     "SingleRef": "single_ref",
     "Statistics": "statistics",
     "StatisticsStatus": "statistics_status",
@@ -653,6 +738,11 @@ _MODULES = {
     "UsageLimitExceededResponseErrorCode": "usage_limit_exceeded_response_error_code",
     "UsageLimitExceededResponseLimit": "usage_limit_exceeded_response_limit",
     "UserApiKey": "user_api_key",
+    "UserExportResponse": "user_export_response",
+    "UserImportRequest": "user_import_request",
+    "UserImportResponse": "user_import_response",
+    "UserImportResult": "user_import_result",
+    "UserImportResultStatus": "user_import_result_status",
     "UserOwnInfo": "user_own_info",
     "UserTypeInput": "user_type_input",
     "UserTypeOutput": "user_type_output",

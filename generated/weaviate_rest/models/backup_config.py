@@ -24,6 +24,8 @@ class BackupConfig(Model):
     compression_level: BackupConfigCompressionLevel | Unset = UNSET
     endpoint: str | Unset = UNSET
     path: str | Unset = UNSET
+    dedupe_convergence_timeout_seconds: int | Unset = UNSET
+    dedupe_replicas: bool | Unset = UNSET
     additional_properties: dict[str, Any] = _field(factory=NEW_DICT)
 
     def to_dict(self) -> dict[str, Any]:
@@ -40,6 +42,10 @@ class BackupConfig(Model):
             result["Endpoint"] = self.endpoint
         if self.path is not UNSET:
             result["Path"] = self.path
+        if self.dedupe_convergence_timeout_seconds is not UNSET:
+            result["dedupeConvergenceTimeoutSeconds"] = self.dedupe_convergence_timeout_seconds
+        if self.dedupe_replicas is not UNSET:
+            result["dedupeReplicas"] = self.dedupe_replicas
         return result
 
     @classmethod
@@ -53,5 +59,9 @@ class BackupConfig(Model):
             compression_level=UNSET if (value := take("CompressionLevel", None)) is None else value,
             endpoint=UNSET if (value := take("Endpoint", None)) is None else value,
             path=UNSET if (value := take("Path", None)) is None else value,
+            dedupe_convergence_timeout_seconds=UNSET
+            if (value := take("dedupeConvergenceTimeoutSeconds", None)) is None
+            else value,
+            dedupe_replicas=UNSET if (value := take("dedupeReplicas", None)) is None else value,
             additional_properties=rest,
         )

@@ -20,6 +20,7 @@ class BackupCreateRequest(Model):
     exclude: list[str] | Unset = UNSET
     id: str | Unset = UNSET
     include: list[str] | Unset = UNSET
+    include_roles: list[str] | Unset = UNSET
     include_users: list[str] | Unset = UNSET
     incremental_base_backup_id: str | Unset = UNSET
     additional_properties: dict[str, Any] = _field(factory=NEW_DICT)
@@ -34,6 +35,8 @@ class BackupCreateRequest(Model):
             result["id"] = self.id
         if self.include is not UNSET:
             result["include"] = self.include
+        if self.include_roles is not UNSET:
+            result["includeRoles"] = self.include_roles
         if self.include_users is not UNSET:
             result["includeUsers"] = self.include_users
         if self.incremental_base_backup_id is not UNSET:
@@ -49,6 +52,7 @@ class BackupCreateRequest(Model):
             exclude=UNSET if (value := take("exclude", None)) is None else value,
             id=UNSET if (value := take("id", None)) is None else value,
             include=UNSET if (value := take("include", None)) is None else value,
+            include_roles=UNSET if (value := take("includeRoles", None)) is None else value,
             include_users=UNSET if (value := take("includeUsers", None)) is None else value,
             incremental_base_backup_id=UNSET if (value := take("incremental_base_backup_id", None)) is None else value,
             additional_properties=rest,

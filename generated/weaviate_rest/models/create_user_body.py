@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 @define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class CreateUserBody(Model):
     create_time: str | Unset = UNSET
+    expires_at: str | Unset = UNSET
     import_: bool | Unset = UNSET
     additional_properties: dict[str, Any] = _field(factory=NEW_DICT)
 
@@ -24,6 +25,8 @@ class CreateUserBody(Model):
         result: dict[str, Any] = dict(self.additional_properties)
         if self.create_time is not UNSET:
             result["createTime"] = self.create_time
+        if self.expires_at is not UNSET:
+            result["expiresAt"] = self.expires_at
         if self.import_ is not UNSET:
             result["import"] = self.import_
         return result
@@ -34,6 +37,7 @@ class CreateUserBody(Model):
         take = rest.pop
         return cls(
             create_time=UNSET if (value := take("createTime", None)) is None else value,
+            expires_at=UNSET if (value := take("expiresAt", None)) is None else value,
             import_=UNSET if (value := take("import", None)) is None else value,
             additional_properties=rest,
         )

@@ -22,6 +22,7 @@ class DBUserInfo(Model):
     api_key_first_letters: str | Unset = UNSET
     created_at: str | Unset = UNSET
     db_user_type: DBUserInfoDbUserType
+    expires_at: str | Unset = UNSET
     last_used_at: str | Unset = UNSET
     namespace: str | Unset = UNSET
     roles: list[str] | Unset
@@ -36,6 +37,8 @@ class DBUserInfo(Model):
         if self.created_at is not UNSET:
             result["createdAt"] = self.created_at
         put(result, "dbUserType", self.db_user_type)
+        if self.expires_at is not UNSET:
+            result["expiresAt"] = self.expires_at
         if self.last_used_at is not UNSET:
             result["lastUsedAt"] = self.last_used_at
         if self.namespace is not UNSET:
@@ -54,6 +57,7 @@ class DBUserInfo(Model):
             api_key_first_letters=UNSET if (value := take("apiKeyFirstLetters", None)) is None else value,
             created_at=UNSET if (value := take("createdAt", None)) is None else value,
             db_user_type=present(take("dbUserType", None)),
+            expires_at=UNSET if (value := take("expiresAt", None)) is None else value,
             last_used_at=UNSET if (value := take("lastUsedAt", None)) is None else value,
             namespace=UNSET if (value := take("namespace", None)) is None else value,
             roles=present(take("roles", None)),

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from attrs import define
 from attrs import field as _field
 
-from ..types import NEW_DICT, UNSET, Model, Unset, read_list, read_model, write
+from ..types import NEW_DICT, UNSET, Model, Unset, read_model, write
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -23,7 +23,7 @@ class DistributedTask(Model):
     payload: Any = UNSET
     started_at: str | Unset = UNSET
     status: str | Unset = UNSET
-    units: list[DistributedTaskUnit] | Unset = UNSET
+    unit_summary: DistributedTaskUnitSummary | Unset = UNSET
     version: int | Unset = UNSET
     additional_properties: dict[str, Any] = _field(factory=NEW_DICT)
 
@@ -43,8 +43,8 @@ class DistributedTask(Model):
             result["startedAt"] = self.started_at
         if self.status is not UNSET:
             result["status"] = self.status
-        if self.units is not UNSET:
-            result["units"] = write(self.units)
+        if self.unit_summary is not UNSET:
+            result["unitSummary"] = write(self.unit_summary)
         if self.version is not UNSET:
             result["version"] = self.version
         return result
@@ -61,12 +61,12 @@ class DistributedTask(Model):
             payload=UNSET if (value := take("payload", None)) is None else value,
             started_at=UNSET if (value := take("startedAt", None)) is None else value,
             status=UNSET if (value := take("status", None)) is None else value,
-            units=UNSET
-            if (value := take("units", None)) is None
-            else read_list(value, lambda item: read_model(item, DistributedTaskUnit.from_dict)),
+            unit_summary=UNSET
+            if (value := take("unitSummary", None)) is None
+            else read_model(value, DistributedTaskUnitSummary.from_dict),
             version=UNSET if (value := take("version", None)) is None else value,
             additional_properties=rest,
         )
 
 
-from .distributed_task_unit import DistributedTaskUnit
+from .distributed_task_unit_summary import DistributedTaskUnitSummary

@@ -22,12 +22,14 @@ if TYPE_CHECKING:
 @define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class IndexStatus(Model):
     algorithm: IndexStatusAlgorithm | Unset = UNSET
+    migrated_tenants: int | Unset = UNSET
     progress: float | Unset = UNSET
     status: IndexStatusStatus | Unset = UNSET
     target_algorithm: IndexStatusTargetAlgorithm | Unset = UNSET
     target_tokenization: str | Unset = UNSET
     task_id: str | Unset = UNSET
     tokenization: str | Unset = UNSET
+    total_tenants: int | Unset = UNSET
     type_: IndexStatusType | Unset = UNSET
     additional_properties: dict[str, Any] = _field(factory=NEW_DICT)
 
@@ -35,6 +37,8 @@ class IndexStatus(Model):
         result: dict[str, Any] = dict(self.additional_properties)
         if self.algorithm is not UNSET:
             result["algorithm"] = self.algorithm
+        if self.migrated_tenants is not UNSET:
+            result["migratedTenants"] = self.migrated_tenants
         if self.progress is not UNSET:
             result["progress"] = self.progress
         if self.status is not UNSET:
@@ -47,6 +51,8 @@ class IndexStatus(Model):
             result["taskId"] = self.task_id
         if self.tokenization is not UNSET:
             result["tokenization"] = self.tokenization
+        if self.total_tenants is not UNSET:
+            result["totalTenants"] = self.total_tenants
         if self.type_ is not UNSET:
             result["type"] = self.type_
         return result
@@ -57,12 +63,14 @@ class IndexStatus(Model):
         take = rest.pop
         return cls(
             algorithm=UNSET if (value := take("algorithm", None)) is None else value,
+            migrated_tenants=UNSET if (value := take("migratedTenants", None)) is None else value,
             progress=UNSET if (value := take("progress", None)) is None else value,
             status=UNSET if (value := take("status", None)) is None else value,
             target_algorithm=UNSET if (value := take("targetAlgorithm", None)) is None else value,
             target_tokenization=UNSET if (value := take("targetTokenization", None)) is None else value,
             task_id=UNSET if (value := take("taskId", None)) is None else value,
             tokenization=UNSET if (value := take("tokenization", None)) is None else value,
+            total_tenants=UNSET if (value := take("totalTenants", None)) is None else value,
             type_=UNSET if (value := take("type", None)) is None else value,
             additional_properties=rest,
         )

@@ -3,4 +3,4 @@
 from typing import Literal, TypeAlias
 
 # Newer servers may send other values.
-IndexStatusStatus: TypeAlias = Literal["cancelled", "failed", "indexing", "pending", "ready"] | str
+IndexStatusStatus: TypeAlias = Literal["cancelled", "failed", "indexing", "partial", "pending", "ready"] | str

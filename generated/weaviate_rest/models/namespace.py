@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 @define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class Namespace(Model):
     home_node: str | Unset = UNSET
+    home_nodes: list[str] | Unset = UNSET
     name: str | Unset = UNSET
     state: NamespaceState | Unset = UNSET
     additional_properties: dict[str, Any] = _field(factory=NEW_DICT)
@@ -27,6 +28,8 @@ class Namespace(Model):
         result: dict[str, Any] = dict(self.additional_properties)
         if self.home_node is not UNSET:
             result["home_node"] = self.home_node
+        if self.home_nodes is not UNSET:
+            result["home_nodes"] = self.home_nodes
         if self.name is not UNSET:
             result["name"] = self.name
         if self.state is not UNSET:
@@ -39,6 +42,7 @@ class Namespace(Model):
         take = rest.pop
         return cls(
             home_node=UNSET if (value := take("home_node", None)) is None else value,
+            home_nodes=UNSET if (value := take("home_nodes", None)) is None else value,
             name=UNSET if (value := take("name", None)) is None else value,
             state=UNSET if (value := take("state", None)) is None else value,
             additional_properties=rest,

@@ -25,6 +25,7 @@ PermissionAction: TypeAlias = (
         "manage_backups",
         "manage_namespaces",
         "read_aliases",
+        "read_backups",
         "read_cluster",
         "read_collections",
         "read_data",

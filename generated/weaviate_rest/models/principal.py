@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 @define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class Principal(Model):
     groups: list[str] | Unset = UNSET
+    is_dynamic_db_user: bool | Unset = UNSET
     is_global_operator: bool | Unset = UNSET
     namespace: str | Unset = UNSET
     user_type: UserTypeInput | Unset = UNSET
@@ -29,6 +30,8 @@ class Principal(Model):
         result: dict[str, Any] = dict(self.additional_properties)
         if self.groups is not UNSET:
             result["groups"] = self.groups
+        if self.is_dynamic_db_user is not UNSET:
+            result["isDynamicDbUser"] = self.is_dynamic_db_user
         if self.is_global_operator is not UNSET:
             result["isGlobalOperator"] = self.is_global_operator
         if self.namespace is not UNSET:
@@ -45,6 +48,7 @@ class Principal(Model):
         take = rest.pop
         return cls(
             groups=UNSET if (value := take("groups", None)) is None else value,
+            is_dynamic_db_user=UNSET if (value := take("isDynamicDbUser", None)) is None else value,
             is_global_operator=UNSET if (value := take("isGlobalOperator", None)) is None else value,
             namespace=UNSET if (value := take("namespace", None)) is None else value,
             user_type=UNSET if (value := take("userType", None)) is None else value,

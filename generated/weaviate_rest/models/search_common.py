@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from attrs import define
 from attrs import field as _field
 
-from ..types import NEW_DICT, UNSET, Model, Unset, read_model, write
+from ..types import NEW_DICT, UNSET, Model, Unset, read_list, read_model, write
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -30,6 +30,7 @@ class SearchCommon(Model):
     rerank: SearchRerank | Unset = UNSET
     return_metadata: list[SearchCommonReturnMetadataItem] | Unset = UNSET
     return_properties: list[str] | Unset = UNSET
+    return_references: list[SearchReferenceSelector] | Unset = UNSET
     single_prompt: str | Unset = UNSET
     tenant: str | Unset = UNSET
     where: WhereFilter | Unset = UNSET
@@ -59,6 +60,8 @@ class SearchCommon(Model):
             result["returnMetadata"] = self.return_metadata
         if self.return_properties is not UNSET:
             result["returnProperties"] = self.return_properties
+        if self.return_references is not UNSET:
+            result["returnReferences"] = write(self.return_references)
         if self.single_prompt is not UNSET:
             result["singlePrompt"] = self.single_prompt
         if self.tenant is not UNSET:
@@ -83,6 +86,9 @@ class SearchCommon(Model):
             rerank=UNSET if (value := take("rerank", None)) is None else read_model(value, SearchRerank.from_dict),
             return_metadata=UNSET if (value := take("returnMetadata", None)) is None else value,
             return_properties=UNSET if (value := take("returnProperties", None)) is None else value,
+            return_references=UNSET
+            if (value := take("returnReferences", None)) is None
+            else read_list(value, lambda item: read_model(item, SearchReferenceSelector.from_dict)),
             single_prompt=UNSET if (value := take("singlePrompt", None)) is None else value,
             tenant=UNSET if (value := take("tenant", None)) is None else value,
             where=UNSET if (value := take("where", None)) is None else read_model(value, WhereFilter.from_dict),
@@ -90,5 +96,6 @@ class SearchCommon(Model):
         )
 
 
+from .search_reference_selector import SearchReferenceSelector
 from .search_rerank import SearchRerank
 from .where_filter import WhereFilter

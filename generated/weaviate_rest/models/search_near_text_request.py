@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from attrs import define
 from attrs import field as _field
 
-from ..types import NEW_DICT, UNSET, Model, Unset, present, read_model, write
+from ..types import NEW_DICT, UNSET, Model, Unset, present, read_list, read_model, write
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -33,6 +33,7 @@ class SearchNearTextRequest(Model):
     rerank: SearchRerank | Unset = UNSET
     return_metadata: list[SearchCommonReturnMetadataItem] | Unset = UNSET
     return_properties: list[str] | Unset = UNSET
+    return_references: list[SearchReferenceSelector] | Unset = UNSET
     single_prompt: str | Unset = UNSET
     target_vector: str | Unset = UNSET
     tenant: str | Unset = UNSET
@@ -69,6 +70,8 @@ class SearchNearTextRequest(Model):
             result["returnMetadata"] = self.return_metadata
         if self.return_properties is not UNSET:
             result["returnProperties"] = self.return_properties
+        if self.return_references is not UNSET:
+            result["returnReferences"] = write(self.return_references)
         if self.single_prompt is not UNSET:
             result["singlePrompt"] = self.single_prompt
         if self.target_vector is not UNSET:
@@ -98,6 +101,9 @@ class SearchNearTextRequest(Model):
             rerank=UNSET if (value := take("rerank", None)) is None else read_model(value, SearchRerank.from_dict),
             return_metadata=UNSET if (value := take("returnMetadata", None)) is None else value,
             return_properties=UNSET if (value := take("returnProperties", None)) is None else value,
+            return_references=UNSET
+            if (value := take("returnReferences", None)) is None
+            else read_list(value, lambda item: read_model(item, SearchReferenceSelector.from_dict)),
             single_prompt=UNSET if (value := take("singlePrompt", None)) is None else value,
             target_vector=UNSET if (value := take("targetVector", None)) is None else value,
             tenant=UNSET if (value := take("tenant", None)) is None else value,
@@ -106,5 +112,6 @@ class SearchNearTextRequest(Model):
         )
 
 
+from .search_reference_selector import SearchReferenceSelector
 from .search_rerank import SearchRerank
 from .where_filter import WhereFilter

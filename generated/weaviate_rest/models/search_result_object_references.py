@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from attrs import define
 from attrs import field as _field
 
-from ..types import NEW_DICT, Model
+from ..types import NEW_DICT, Model, read_list, read_model, write
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -16,18 +16,23 @@ if TYPE_CHECKING:
 
 @define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class SearchResultObjectReferences(Model):
-    additional_properties: dict[str, list[Any]] = _field(factory=NEW_DICT)
+    additional_properties: dict[str, list[SearchResultReference]] = _field(factory=NEW_DICT)
 
     def to_dict(self) -> dict[str, Any]:
-        result: dict[str, Any] = dict(self.additional_properties)
+        result: dict[str, Any] = {key: write(value) for key, value in self.additional_properties.items()}
         return result
 
     @classmethod
     def from_dict(cls, source: Mapping[str, Any]) -> Self:
         rest = dict(source)
-        return cls(additional_properties=rest)
+        return cls(
+            additional_properties={
+                key: read_list(value, lambda item: read_model(item, SearchResultReference.from_dict))
+                for key, value in rest.items()
+            }
+        )
 
-    def __getitem__(self, key: str) -> list[Any]:
+    def __getitem__(self, key: str) -> list[SearchResultReference]:
         return self.additional_properties[key]
 
     def __contains__(self, key: str) -> bool:
@@ -38,3 +43,6 @@ class SearchResultObjectReferences(Model):
 
     def __len__(self) -> int:
         return len(self.additional_properties)
+
+
+from .search_result_reference import SearchResultReference

@@ -16,6 +16,7 @@ if TYPE_CHECKING:
 
 @define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class UserOwnInfo(Model):
+    expires_at: str | Unset = UNSET
     groups: list[str] | Unset = UNSET
     roles: list[Role] | Unset = UNSET
     username: str
@@ -23,6 +24,8 @@ class UserOwnInfo(Model):
 
     def to_dict(self) -> dict[str, Any]:
         result: dict[str, Any] = dict(self.additional_properties)
+        if self.expires_at is not UNSET:
+            result["expiresAt"] = self.expires_at
         if self.groups is not UNSET:
             result["groups"] = self.groups
         if self.roles is not UNSET:
@@ -35,6 +38,7 @@ class UserOwnInfo(Model):
         rest = dict(source)
         take = rest.pop
         return cls(
+            expires_at=UNSET if (value := take("expiresAt", None)) is None else value,
             groups=UNSET if (value := take("groups", None)) is None else value,
             roles=UNSET
             if (value := take("roles", None)) is None

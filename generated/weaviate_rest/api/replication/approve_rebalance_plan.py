@@ -9,14 +9,14 @@ from ...operation import Operation
 
 def build() -> Operation[None]:
     return Operation(
-        operation_id="mcp.get",
-        method="GET",
-        path="/mcp",
+        operation_id="approveRebalancePlan",
+        method="POST",
+        path="/replication/rebalance/approve",
         path_values={},
         query={},
         headers={},
         body=None,
-        success=(200,),
+        success=(200, 201, 202, 204),
         parse=parse,
     )
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from attrs import define
 from attrs import field as _field
 
-from ..types import NEW_DICT, UNSET, Model, Unset
+from ..types import NEW_DICT, UNSET, Model, Unset, present, read_list, read_model, write
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -15,17 +15,14 @@ if TYPE_CHECKING:
 
 
 @define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
-class C11YNearestNeighborsItem(Model):
-    distance: float | Unset = UNSET
-    word: str | Unset = UNSET
+class UserExportResponse(Model):
+    users: list[DBUserCredential] | Unset
     additional_properties: dict[str, Any] = _field(factory=NEW_DICT)
 
     def to_dict(self) -> dict[str, Any]:
         result: dict[str, Any] = dict(self.additional_properties)
-        if self.distance is not UNSET:
-            result["distance"] = self.distance
-        if self.word is not UNSET:
-            result["word"] = self.word
+        if self.users is not UNSET:
+            result["users"] = write(self.users)
         return result
 
     @classmethod
@@ -33,7 +30,9 @@ class C11YNearestNeighborsItem(Model):
         rest = dict(source)
         take = rest.pop
         return cls(
-            distance=UNSET if (value := take("distance", None)) is None else value,
-            word=UNSET if (value := take("word", None)) is None else value,
+            users=read_list(present(take("users", None)), lambda item: read_model(item, DBUserCredential.from_dict)),
             additional_properties=rest,
         )
+
+
+from .db_user_credential import DBUserCredential

@@ -15,20 +15,17 @@ if TYPE_CHECKING:
 
 
 @define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
-class C11YExtension(Model):
-    concept: str | Unset = UNSET
-    definition: str | Unset = UNSET
-    weight: float | Unset = UNSET
+class SetUserExpirationBody(Model):
+    expires_at: str | Unset = UNSET
+    never_expires: bool | Unset = UNSET
     additional_properties: dict[str, Any] = _field(factory=NEW_DICT)
 
     def to_dict(self) -> dict[str, Any]:
         result: dict[str, Any] = dict(self.additional_properties)
-        if self.concept is not UNSET:
-            result["concept"] = self.concept
-        if self.definition is not UNSET:
-            result["definition"] = self.definition
-        if self.weight is not UNSET:
-            result["weight"] = self.weight
+        if self.expires_at is not UNSET:
+            result["expiresAt"] = self.expires_at
+        if self.never_expires is not UNSET:
+            result["neverExpires"] = self.never_expires
         return result
 
     @classmethod
@@ -36,8 +33,7 @@ class C11YExtension(Model):
         rest = dict(source)
         take = rest.pop
         return cls(
-            concept=UNSET if (value := take("concept", None)) is None else value,
-            definition=UNSET if (value := take("definition", None)) is None else value,
-            weight=UNSET if (value := take("weight", None)) is None else value,
+            expires_at=UNSET if (value := take("expiresAt", None)) is None else value,
+            never_expires=UNSET if (value := take("neverExpires", None)) is None else value,
             additional_properties=rest,
         )

@@ -1,0 +1,26 @@
+# Made by `weaviate-codegen rest`. Not to be edited: run it again instead.
+
+from __future__ import annotations
+
+from typing import Any
+
+from ...operation import Operation
+
+
+def build() -> Operation[None]:
+    return Operation(
+        operation_id="deleteRebalancePlan",
+        method="DELETE",
+        path="/replication/rebalance",
+        path_values={},
+        query={},
+        headers={},
+        body=None,
+        success=(204,),
+        parse=parse,
+    )
+
+
+def parse(status: int, value: Any) -> None:
+
+    return None

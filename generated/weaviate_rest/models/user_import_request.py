@@ -1,0 +1,42 @@
+# Made by `weaviate-codegen rest`. Not to be edited: run it again instead.
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from attrs import define
+from attrs import field as _field
+
+from ..types import NEW_DICT, UNSET, Model, Unset, present, read_list, read_model, write
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from typing import Self
+
+
+@define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
+class UserImportRequest(Model):
+    namespace: str | Unset = UNSET
+    users: list[DBUserCredential] | Unset
+    additional_properties: dict[str, Any] = _field(factory=NEW_DICT)
+
+    def to_dict(self) -> dict[str, Any]:
+        result: dict[str, Any] = dict(self.additional_properties)
+        if self.namespace is not UNSET:
+            result["namespace"] = self.namespace
+        if self.users is not UNSET:
+            result["users"] = write(self.users)
+        return result
+
+    @classmethod
+    def from_dict(cls, source: Mapping[str, Any]) -> Self:
+        rest = dict(source)
+        take = rest.pop
+        return cls(
+            namespace=UNSET if (value := take("namespace", None)) is None else value,
+            users=read_list(present(take("users", None)), lambda item: read_model(item, DBUserCredential.from_dict)),
+            additional_properties=rest,
+        )
+
+
+from .db_user_credential import DBUserCredential
