@@ -51,10 +51,16 @@ def ask(exchange: Exchange, step: Step) -> tuple[int, Any]:
     status, body = exchange(method, path, step.get("body"))
     if step.get("wait") and method == "POST":
         return ask(exchange, {**step, "request": f"GET {path}/{body['id']}", "body": None})
-    while step.get("wait") and body and body.get("status") in UNFINISHED:
+    while step.get("wait") and body and is_unfinished(body):
         time.sleep(0.1)
         status, body = exchange(method, path)
     return status, types_of(body) if step.get("loose") else comparable(body)
+
+
+def is_unfinished(body: dict[str, Any]) -> bool:
+    """Return True for a job that still runs, and for a class whose vector is still being dropped."""
+    indexes = [vector["vectorIndexType"] for vector in body.get("vectorConfig", {}).values()]
+    return body.get("status") in UNFINISHED or "none" in indexes
 
 
 def comparable(value: Any, key: str = "") -> Any:

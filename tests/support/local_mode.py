@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
     from weaviate.connect.transport import Deadline, Request, Response
 
-VERSION = "1.39"
+VERSION = "1.41"
 """The server version that local mode behaves like."""
 
 BACK_ENDS = ("memory", "file", "reopened", "http", "http_without_graphql")

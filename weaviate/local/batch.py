@@ -279,7 +279,7 @@ def delete_objects(server: ServerState, request: LocalRequest) -> LocalResponse:
     results = {
         "failed": 0 if dry_run else len(shards),
         "limit": limit,
-        "matches": len(ids),
+        "matches": min(len(ids), limit + 1),  # the server stops counting there
         "objects": shown or None,
         "successful": 0 if dry_run else len(writable),
     }
@@ -303,7 +303,7 @@ def find_ids(store: Store, collection: Collection, where: Mapping[str, Any], ten
     parsed = parse_filter(where, collection, store)
     partition = collection.partition(tenant)
     try:
-        documents = Evaluation(collection, tenant, store, has_geo_index=False).found(parsed)
+        documents = Evaluation(collection, tenant, store).found(parsed)
     except NoPartition:
         raise
     except Refusal as refusal:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-VERSION = "1.39.0"
+VERSION = "1.41.3"
 """The server version that local mode behaves like."""
 
 

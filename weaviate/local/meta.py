@@ -13,26 +13,24 @@ if TYPE_CHECKING:
     from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
 
+_TAG = "https://docs.weaviate.io/weaviate/api/rest#tag"
 LINKS = (
     ("/meta", "Meta information about this instance/cluster", None),
-    ("/schema", "view complete schema", "schema/get/schema"),
-    ("/schema{/:className}", "CRUD schema", "schema/put/schema/{className}"),
-    ("/objects{/:id}", "CRUD objects", "objects/"),
-    ("/classifications{/:id}", "trigger and view status of classifications", "classifications"),
     (
-        "/.well-known/live",
-        "check if Weaviate is live (returns 200 on GET when live)",
-        "well-known/get/.well-known/live",
+        "/meta",
+        "Edition and license state of this instance (part of /v1/meta)",
+        "https://docs.weaviate.io/deploy/enterprise",
     ),
-    (
-        "/.well-known/ready",
-        "check if Weaviate is ready (returns 200 on GET when ready)",
-        "well-known/get/.well-known/ready",
-    ),
+    ("/schema", "view complete schema", f"{_TAG}/schema"),
+    ("/schema{/:className}", "CRUD schema", f"{_TAG}/schema"),
+    ("/objects{/:id}", "CRUD objects", f"{_TAG}/objects"),
+    ("/classifications{/:id}", "trigger and view status of classifications", f"{_TAG}/classifications"),
+    ("/.well-known/live", "check if Weaviate is live (returns 200 on GET when live)", f"{_TAG}/well-known"),
+    ("/.well-known/ready", "check if Weaviate is ready (returns 200 on GET when ready)", f"{_TAG}/well-known"),
     (
         "/.well-known/openid-configuration",
         "view link to openid configuration (returns 404 on GET if no openid is configured)",
-        "well-known/get/.well-known/openid-configuration",
+        f"{_TAG}/well-known",
     ),
 )
 
@@ -40,9 +38,7 @@ LINKS = (
 def root(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001 - all handlers have the same arguments
     """Handle GET /v1: return links to the main endpoints."""
     links = [
-        {"href": f"/v1{path}", "name": name}
-        | ({"documentationHref": f"https://weaviate.io/developers/weaviate/api/rest#tag/{tag}"} if tag else {})
-        for path, name, tag in LINKS
+        {"href": f"/v1{path}", "name": name} | ({"documentationHref": url} if url else {}) for path, name, url in LINKS
     ]
     return LocalResponse(200, {"links": links})
 
@@ -90,7 +86,7 @@ def nodes(server: ServerState, request: LocalRequest) -> LocalResponse:
     if output not in ("minimal", "verbose"):
         raise Refusal(f"output must be minimal or verbose, {output!r} was given")
     collections = list(server.store.collections.values())
-    if "className" in request.path:
+    if "className" in request.path and output == "verbose":  # only then does the server look at the class
         collections = [server.store.require(request.path["className"], 404)]
     node: dict[str, Any] = {
         "batchStats": {"queueLength": 0, "ratePerSecond": 0},

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
 
-# https://github.com/weaviate/weaviate/tree/v1.39.0/modules, with former names. Only local mode has "local".
+# https://github.com/weaviate/weaviate/tree/v1.41.3/modules, with former names. Only local mode has "local".
 PROVIDERS = {
     "generative": "anthropic anyscale aws cohere contextualai databricks deepseek digitalocean dummy friendliai google"
     " meta mistral nvidia octoai ollama openai palm xai",
@@ -23,7 +23,7 @@ PROVIDERS = {
     "ner": "transformers",
     "qna": "openai transformers",
     "ref2vec": "centroid",
-    "reranker": "cohere contextualai dummy jinaai local nvidia openai transformers typesafeai voyageai",
+    "reranker": "cohere contextualai digitalocean dummy jinaai local nvidia openai transformers typesafeai voyageai",
     "sum": "transformers",
     "text": "spellcheck",
     "text2colbert": "jinaai",

@@ -51,6 +51,7 @@ ROUTES = (
     Route("POST", "/schema/{className}/properties", schema_handlers.add_property),
     Route("DELETE", "/schema/{className}/properties/{propertyName}/index/{indexName}", schema_handlers.delete_index),
     Route("POST", "/schema/{className}/properties/{propertyName}/tokenize", schema_handlers.tokenize_property),
+    Route("DELETE", "/schema/{className}/vectors/{vectorIndexName}/index", schema_handlers.drop_vector),
     Route("POST", "/tokenize", schema_handlers.tokenize),
     Route("GET", "/schema/{className}/shards", schema_handlers.list_shards),
     Route("PUT", "/schema/{className}/shards/{shardName}", schema_handlers.update_shard),

@@ -169,13 +169,13 @@ class Server(ServerState):
                 ttls = [each.time_to_live for each in self.store.collections.values()]
                 self._hides_expired = any(each.get("filterExpiredObjects") for each in ttls)
         for fault in dict.fromkeys(faults):
-            warn_caller(f"In production, Weaviate 1.39 {fault}", ProductionWarning)
+            warn_caller(f"In production, Weaviate 1.41 {fault}", ProductionWarning)
 
     def _handle(
         self, method: str, path: str, query: str, content: bytes, content_type: str, authorization: str | None
     ) -> LocalResponse:
         if path == "/":
-            documentation = "https://weaviate.io/developers/weaviate/current/"
+            documentation = "https://docs.weaviate.io/weaviate"
             link = {"href": "/v1", "name": "api v1", "documentationHref": documentation}
             return LocalResponse(301, {"links": link}, {"location": "/v1"})
         if path in PROBES:

@@ -34,7 +34,7 @@ from weaviate.local.meta import information
 from weaviate.local.objects.beacons import BeaconTarget
 from weaviate.local.objects.beacons import parse as parse_beacon
 from weaviate.local.search.aggregation import aggregate
-from weaviate.local.search.generation import generate, rerank
+from weaviate.local.search.generation import check_rerank, generate, rerank
 from weaviate.local.search.hybrid import single
 from weaviate.local.search.near import (
     NoVector,
@@ -235,7 +235,9 @@ def get_results(
     search = ObjectSearch(server, collection, arguments, set(additional), check_references)
     results = search.results(returned)
     if "rerank" in additional:
-        results = rerank(server, results, _additional_arguments(info, additional["rerank"]))
+        argument = _additional_arguments(info, additional["rerank"])
+        check_rerank(collection, argument)
+        results = rerank(server, results, argument)
     shows_prompt = False
     if "generate" in additional:
         prompts = _additional_arguments(info, additional["generate"])

@@ -131,7 +131,7 @@ def answer_batch_delete(server: ServerState, request: JsonObject) -> JsonObject:
     successful = sum(each["successful"] for each in results)
     return {
         "failed": len(results) - successful,
-        "matches": len(ids),
+        "matches": min(len(ids), server.settings.maximum_results + 1),  # the server stops counting there
         "successful": successful,
         "objects": results if request["verbose"] else None,
     }

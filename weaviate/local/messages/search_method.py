@@ -11,7 +11,7 @@ from weaviate.local.json_values import mapping
 from weaviate.local.messages.boosting import Boosting
 from weaviate.local.messages.returned_fields import ReturnedFields, all_values
 from weaviate.local.messages.search_arguments import SEARCHES, search_arguments
-from weaviate.local.search.generation import PLACEHOLDER, generate, rerank
+from weaviate.local.search.generation import PLACEHOLDER, check_rerank, generate, rerank
 from weaviate.local.search.grouping import RowGroup, group_by_property, group_by_words
 from weaviate.local.search.near import Near, diversify, has_certainty
 from weaviate.local.search.object_search import ObjectSearch, ReturnedNames
@@ -52,7 +52,7 @@ class SearchCall:
         """The key of the search in `arguments`, such as "bm25". Empty for a listing without a search."""
         if self.kind and request["sortBy"]:
             raise Refusal(f"sorting cannot be combined with search: the results of {self.kind} are in its own order")
-        self.modules = ModuleOptions(request)
+        self.modules = ModuleOptions(request, self.collection)
         if self.modules.generate and request["sortBy"]:
             raise Refusal("sorting cannot be combined with search: a generative search takes no sort")
         self.near = Near(self.kind, self.arguments.get(self.kind, {}))
@@ -198,8 +198,10 @@ class ModuleOptions:
     Clients for servers before 1.27 use older fields for prompts and generated texts.
     """
 
-    def __init__(self, request: JsonObject) -> None:
+    def __init__(self, request: JsonObject, collection: Collection) -> None:
         self.rerank: JsonObject | None = request["rerank"]
+        if self.rerank is not None:
+            check_rerank(collection, self.rerank)
         self.has_old_fields = not request["uses127Api"]
         self.generate: dict[str, JsonObject] = {}
         if (message := request["generative"]) is None:

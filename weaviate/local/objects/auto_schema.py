@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.arguments import property_name_of
+from weaviate._core.arguments import DEFAULT_VECTOR, property_name_of
 from weaviate._core.definitions import data_type_of
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import excerpt, parse_uuid
@@ -45,14 +45,15 @@ def ensure(server: ServerState, class_name: str, values: Mapping[str, Any], *, m
                 new.append(_define(name, value, store))
             # The server infers a type for every value, even if its property exists:
             # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go#L165-L170
+            # As for a nested property, it then looks for no cross-references.
             elif _needs_check(value):
-                _type_of(value, store, nested=False)
+                _type_of(value, store, nested=True)
         except Refusal as refusal:
             raise Refusal(f"{class_name}.{name}: {refusal.message}") from refusal
     if collection is None:
-        # The server's description of a generated class also says "property":
-        # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go#L153
-        document = {"class": class_name, "description": _description("property"), "properties": new}
+        vectors: Definition = {DEFAULT_VECTOR: {"vectorizer": {classes.default_module(server): {}}}}
+        description = _description("collection")
+        document = {"class": class_name, "description": description, "properties": new, "vectorConfig": vectors}
         return store.create_class(classes.complete(document, server))
     _extend_objects(store, collection, values)
     if new:
@@ -182,9 +183,10 @@ def _reference_class(value: Mapping[str, Any], store: Store) -> str | None:
         target = parse(beacon)
     except Refusal:
         return None
-    return target.class_name or next(
-        (name for name, each in store.collections.items() if holds(each, target.id, "")), None
-    )
+    owners = (name for name, each in store.collections.items() if holds(each, target.id, ""))
+    if class_name := target.class_name or next(owners, None):
+        return class_name
+    raise Refusal(f"no class without multi-tenancy has the target of '{beacon}': name its class in the beacon")
 
 
 def _extend_objects(store: Store, collection: Collection, values: Mapping[str, Any]) -> None:

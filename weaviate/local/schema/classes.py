@@ -70,12 +70,10 @@ def update(collection: Collection, body: Mapping[str, Any], server: ServerState)
     old = collection.document
     if (name := capitalised(body.get("class") or "")) != old["class"]:
         raise Refusal(f"a class can't be renamed from '{old['class']}' to '{name}'")
-    if _has_retyped_vector(old, body):
-        return old
     new: Document = {"class": old["class"]}
     if body.get("description"):
         new["description"] = body["description"]
-    if modules := _updated_modules(_modules(old.get("moduleConfig")), body.get("moduleConfig")):
+    if modules := _updated_modules(_modules(old.get("moduleConfig")), body.get("moduleConfig"), server):
         new["moduleConfig"] = modules
     tenancy = _multi_tenancy(mapping(body.get("multiTenancyConfig")))
     if tenancy["enabled"] != collection.multi_tenant:
@@ -130,20 +128,30 @@ def _multi_tenancy(given: Mapping[str, Any]) -> Document:
 
 
 def _vectors(body: Mapping[str, Any], server: ServerState) -> Document:
-    """Validate and return a new class's vector settings: `vectorConfig`, or the keys for the unnamed vector."""
+    """Validate and return a new class's vector settings: `vectorConfig`, the keys for the unnamed vector, or nothing.
+
+    A class gets only the vectors that it asks for, unless the user's vectorizer is the default for all classes.
+    """
     named: dict[str, Any] = mapping(body.get("vectorConfig"))
-    if not named:
+    has_default_vector = default_module(server) != "none" and body.get("vectorConfig") is None
+    if not named and (_asks_for_unnamed_vector(body) or has_default_vector):
         module = _vectorizer(body.get("vectorizer"), server)
         return {"vectorizer": module, **_vector_index(body, module, server, named=False)}
+    if not named:
+        return {}
     if not server.settings.production_schema:
         for module in _modules(body.get("moduleConfig")):  # servers check these only if there are named vectors
             check_module(module)
     for name, config in named.items():
         if not config:
             raise invalid(602, f"vectorConfig.{name} is required")
-    if any(body.get(key) for key in ("vectorizer", "vectorIndexType", "vectorIndexConfig")):
+    if _asks_for_unnamed_vector(body):
         raise Refusal("a class with vectorConfig can't have vectorizer, vectorIndexType or vectorIndexConfig")
     return {"vectorConfig": {name: _named_vector(name, config, server) for name, config in named.items()}}
+
+
+def _asks_for_unnamed_vector(body: Mapping[str, Any]) -> bool:
+    return bool(body.get("vectorizer") or body.get("vectorIndexType")) or body.get("vectorIndexConfig") is not None
 
 
 def _named_vector(name: str, config: Mapping[str, Any], server: ServerState) -> Document:
@@ -156,7 +164,7 @@ def _named_vector(name: str, config: Mapping[str, Any], server: ServerState) -> 
     module = _vectorizer(next(iter(given)), server)
     _check_module_settings(given)
     if config.get("vectorIndexType") == DROPPED:
-        return {"vectorizer": given, "vectorIndexType": DROPPED}
+        raise Refusal(f"vector '{name}' has the vectorIndexType none, which marks a dropped vector: leave it out")
     return {"vectorizer": given, **_vector_index(config, module, server, named=True)}
 
 
@@ -164,14 +172,14 @@ def _updated_vectors(old: Document, body: Mapping[str, Any], server: ServerState
     """Validate and return a class's vector settings after an update. An update may add named vectors."""
     new: Document = {}
     if "vectorIndexType" in old:
-        check_unchanged("vectorizer", old["vectorizer"], body.get("vectorizer") or _vectorizer(None, server))
+        check_unchanged("vectorizer", old["vectorizer"], body.get("vectorizer") or default_module(server))
         check_unchanged("vectorIndexType", old["vectorIndexType"], body.get("vectorIndexType") or "hnsw")
         new = {key: old[key] for key in ("vectorizer", "vectorIndexType")}
         new["vectorIndexConfig"] = updated_index(old, body)
         if DEFAULT_VECTOR in mapping(body.get("vectorConfig")).keys() - mapping(old.get("vectorConfig")).keys():
             raise Refusal(f"a class with a vector without a name can't get one named '{DEFAULT_VECTOR}': rename it")
-    elif any(body.get(key) for key in ("vectorizer", "vectorIndexType")) or body.get("vectorIndexConfig") is not None:
-        raise Refusal("a class with vectorConfig can't have vectorizer, vectorIndexType or vectorIndexConfig")
+    elif _asks_for_unnamed_vector(body):
+        raise Refusal("an update can't add vectorizer, vectorIndexType or vectorIndexConfig: add a named vector")
     before: dict[str, Document] = old.get("vectorConfig") or {}
     after: dict[str, Any] = mapping(body.get("vectorConfig"))
     if not before.keys() <= after.keys():
@@ -184,22 +192,6 @@ def _updated_vectors(old: Document, body: Mapping[str, Any], server: ServerState
             for name, config in after.items()
         }
     return new
-
-
-def _has_retyped_vector(old: Document, body: Mapping[str, Any]) -> bool:
-    """Return True if an update changes a named vector's index type to "dynamic", "flat" or "hnsw".
-
-    A server reports success for such an update, but changes nothing. Its check fails at a type assertion, in
-    `validateImmutableFields`:
-    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/class.go
-    """
-    given = mapping(body.get("vectorConfig"))
-    types = [
-        (config["vectorIndexType"], mapping(given[name]).get("vectorIndexType") or "hnsw")
-        for name, config in mapping(old.get("vectorConfig")).items()
-        if name in given
-    ]
-    return any(before not in {after, DROPPED} and after in {"dynamic", "flat", "hnsw"} for before, after in types)
 
 
 def _updated_named_vector(name: str, old: Document, config: Mapping[str, Any]) -> Document:
@@ -223,13 +215,18 @@ def _with_old_defaults(index: Document, old: Document) -> Document:
     return index | kept | {key: _with_old_defaults(index[key], old[key]) for key in ("flat", "hnsw") if key in old}
 
 
+def default_module(server: ServerState) -> str:
+    """Return the vectorizer module of a class that names none: "none", unless the user passed a vectorizer function."""
+    return MODULE if server.vectorizer is not None and server.vectorizer.is_default else "none"
+
+
 def _vectorizer(name: str | None, server: ServerState) -> str:
     """Validate a vectorizer module's name and return it, or return the default module if `name` is empty.
 
     The vectorizer function that the client was given takes the place of every text vectorizer module.
     """
     if not name:
-        return MODULE if server.vectorizer is not None and server.vectorizer.is_default else "none"
+        return default_module(server)
     if name == "none" or server.settings.production_schema:
         return name
     if not name.startswith("text2"):
@@ -252,8 +249,9 @@ def _vector_index(config: Mapping[str, Any], module: str, server: ServerState, *
     multi = mapping(index["vectorIndexConfig"].get("multivector"))
     if module.startswith(MULTI_VECTORIZERS):
         if not multi:
-            raise Refusal(f"vectorizer '{module}' makes multi-vectors, which need the vectorIndexType hnsw")
+            raise Refusal(f"vectorizer '{module}' makes multi-vectors, which need the vectorIndexType hnsw or hfresh")
         multi["enabled"] = True
+        multi["muvera"]["enabled"] |= index["vectorIndexType"] == "hfresh"
     if multi.get("enabled") and not (named and module.startswith(("none", *MULTI_VECTORIZERS))):
         raise Refusal(
             "multi-vectors (multivector) must be named vectors, with the vectorizer none or one that makes them"
@@ -278,7 +276,7 @@ def _check_module_settings(modules: Any) -> None:
             raise Refusal(f"properties of {name} must be a list of at least one name, {excerpt(chosen)} was given")
 
 
-def _updated_modules(old: Document, given: Any) -> Document:
+def _updated_modules(old: Document, given: Any, server: ServerState) -> Document:
     """Return `moduleConfig` after an update.
 
     A new generative or reranker module replaces the old module of its kind.
@@ -287,6 +285,9 @@ def _updated_modules(old: Document, given: Any) -> Document:
         return old
     _check_module_settings(given)
     new = _modules(given)
+    if not server.settings.production_schema:
+        for module in new.keys() - old.keys():
+            check_module(module)
     replaced = tuple(kind for kind in ("generative-", "reranker-") if any(name.startswith(kind) for name in new))
     kept = {name: settings for name, settings in old.items() if not name.startswith(replaced)}
     for name in kept.keys() & new:
@@ -303,7 +304,7 @@ def _inverted_index(given: Mapping[str, Any]) -> Document:
     if interval < 0:
         raise Refusal(f"cleanupIntervalSeconds must be greater than 0, {interval} was given")
     return {
-        "bm25": {"b": 0.75, "k1": 1.2} if bm25 is None else {key: bm25[key] for key in ("b", "k1") if bm25.get(key)},
+        "bm25": {"b": 0.75, "k1": 1.2} if bm25 is None else {key: bm25.get(key) or 0 for key in ("b", "k1")},
         "cleanupIntervalSeconds": interval,
         **stopword_settings(given),
         **user_dictionaries(given),

@@ -22,6 +22,8 @@ CLASS = re.compile(r"[A-Z][_0-9A-Za-z]{0,254}")
 PROPERTY = re.compile(r"[_A-Za-z][_0-9A-Za-z]{0,230}")
 RESERVED = frozenset({"id", "_id", "_additional"})
 INDEX_SUFFIXES = ("_searchable", "_rangeable", "_temp", "__meta_count", "_propertyLength", "_nullState")
+WORKING_FOLDER = re.compile(r"__(.*_)?(backup|ingest|map|reindex)(_\d+)?$")
+"""The end of a name that a server could mistake for a folder in which it rebuilds another property's index."""
 TEXT = frozenset({"text", "text[]"})
 STRING = frozenset({"string", "string[]"})
 NESTED = frozenset({"object", "object[]"})
@@ -61,6 +63,11 @@ def check_suffixes(definitions: list[Definition]) -> None:
         if each["name"].endswith(INDEX_SUFFIXES):
             raise Refusal(
                 f"'{each['name']}' is not a valid property name: it can't end with {', '.join(INDEX_SUFFIXES)}"
+            )
+        if WORKING_FOLDER.search(each["name"]):
+            raise Refusal(
+                f"'{each['name']}' is not a valid property name: a name with __ can't end with backup, ingest, map or"
+                " reindex"
             )
 
 

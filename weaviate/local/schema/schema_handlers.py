@@ -5,7 +5,6 @@ from __future__ import annotations
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core import server_faults
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import data_type_of
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
@@ -109,6 +108,19 @@ def delete_index(server: ServerState, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200)
 
 
+def drop_vector(server: ServerState, request: LocalRequest) -> LocalResponse:
+    """Handle DELETE /schema/{className}/vectors/{vectorIndexName}/index: delete a named vector from all objects.
+
+    A server does that in the background, and shows the index type "none" until it has finished.
+    """
+    collection = server.store.require(request.path["className"], by_alias=False)
+    name = request.path["vectorIndexName"]
+    if name not in mapping(collection.document.get("vectorConfig")):
+        raise Refusal(f"class {collection.name} has no vector named '{name}'")
+    server.store.drop_vector(collection, name)
+    return LocalResponse(200)
+
+
 def tokenize(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
     """Handle POST /tokenize: split a text into tokens with the settings in the request.
 
@@ -150,17 +162,12 @@ def _show_tokens(
 def list_shards(server: ServerState, request: LocalRequest) -> LocalResponse:
     """Handle GET /schema/{className}/shards: list the active shards with their statuses."""
     collection = server.store.require(request.path["className"], 404)
-    active = collection.active_partitions()
-    if len(active) < len(collection.partitions) and not request.tenant:
-        server.store.note_fault(server_faults.SHARDS_WITH_INACTIVE_TENANT, collection.name)
-    return LocalResponse(
-        200,
-        [
-            {"name": shard, "status": status, "vectorQueueSize": 0}
-            for partition in active
-            for shard, status in partition.shards.items()
-        ],
-    )
+    shards = [
+        {"name": shard, "status": status, "per_node_status": {server.settings.node: status}, "vectorQueueSize": 0}
+        for partition in collection.active_partitions()
+        for shard, status in partition.shards.items()
+    ]
+    return LocalResponse(200, shards)
 
 
 def update_shard(server: ServerState, request: LocalRequest) -> LocalResponse:

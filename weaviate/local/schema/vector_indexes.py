@@ -1,6 +1,6 @@
 """Validate vector index settings, fill in their defaults, and apply updates to them.
 
-https://github.com/weaviate/weaviate/tree/v1.39.0/entities/vectorindex
+https://github.com/weaviate/weaviate/tree/v1.41.3/entities/vectorindex
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from operator import getitem
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.exchange import Refusal
-from weaviate.local.json_values import check_unchanged, mapping, optional_object
+from weaviate.local.json_values import check_unchanged, excerpt, mapping, optional_object
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
@@ -20,6 +20,8 @@ Document = dict[str, Any]
 
 DISTANCES = ("cosine", "dot", "l2-squared", "manhattan", "hamming")
 QUANTIZERS = ("pq", "bq", "sq", "rq")
+RESCORING: Document = {"rescoreLimit": -1, "rescoreFactor": -1}
+MUVERA: Document = {"enabled": False, "ksim": 4, "dprojections": 16, "repetitions": 10}
 HNSW: Document = {
     "skip": False,
     "cleanupIntervalSeconds": 300,
@@ -38,21 +40,18 @@ HNSW: Document = {
         "segments": 0,
         "centroids": 256,
         "trainingLimit": 100000,
+        **RESCORING,
         "encoder": {"type": "kmeans", "distribution": "log-normal"},
     },
-    "bq": {"enabled": False},
-    "sq": {"enabled": False, "trainingLimit": 100000, "rescoreLimit": 20},
-    "rq": {"enabled": False, "bits": 8, "rescoreLimit": 20},
+    "bq": {"enabled": False, **RESCORING},
+    "sq": {"enabled": False, "trainingLimit": 100000, **RESCORING},
+    "rq": {"enabled": False, "bits": 8, **RESCORING, "centering": False, "trainingLimit": 10000},
     "filterStrategy": "acorn",
-    "multivector": {
-        "enabled": False,
-        "muvera": {"enabled": False, "ksim": 4, "dprojections": 16, "repetitions": 10},
-        "aggregation": "maxSim",
-    },
+    "multivector": {"enabled": False, "muvera": MUVERA, "aggregation": "maxSim"},
     "skipDefaultQuantization": False,
     "trackDefaultQuantization": False,
 }
-FLAT_QUANTIZER: Document = {"enabled": False, "rescoreLimit": -1, "cache": False}
+FLAT_QUANTIZER: Document = {"enabled": False, **RESCORING, "cache": False}
 FLAT: Document = {
     "distance": "cosine",
     "vectorCacheMaxObjects": 1000000000000,
@@ -68,18 +67,20 @@ HFRESH: Document = {
     "replicas": 4,
     "searchProbe": 256,
     "distance": "cosine",
-    "rq": {"enabled": True, "bits": 1, "rescoreLimit": 350},
+    "rq": {"enabled": True, "bits": 1, "rescoreLimit": 350, "centering": False},
+    "multivector": {"enabled": False, "muvera": MUVERA},
 }
 DYNAMIC: Document = {"distance": "cosine", "threshold": 10000, "hnsw": HNSW, "flat": FLAT}
 DROPPED = "none"
-"""The index type that newer servers give a named vector whose index was deleted. It can't be written or searched."""
+"""The index type of a named vector while a server drops it. It can't be written or searched."""
+MAX_MUVERA_LENGTH = 2**20
 
 INDEX_DEFAULTS = {"hnsw": HNSW, "flat": FLAT, "hfresh": HFRESH, "dynamic": DYNAMIC}
 FIXED = {
     "hnsw": "distance efConstruction maxConnections cleanupIntervalSeconds"
     " multivector.enabled multivector.muvera.enabled",
     "flat": "distance pq.cache pq.enabled bq.enabled rq.enabled rq.bits",
-    "hfresh": "distance replicas",
+    "hfresh": "distance replicas multivector.muvera.enabled",
     "dynamic": "distance",
 }
 
@@ -90,18 +91,23 @@ def new_index(config: Mapping[str, Any]) -> Document:
     _check_choice("vectorIndexType", index_type, tuple(INDEX_DEFAULTS))
     settings = _with_defaults(index_type, config)
     _check_settings(index_type, settings)
+    _check_rq_distance(settings)
     return {"vectorIndexType": index_type, "vectorIndexConfig": settings}
 
 
 def updated_index(old: Mapping[str, Any], config: Mapping[str, Any]) -> Document:
     """Validate and return `vectorIndexConfig` after an update from `old` to `config`, with defaults filled in.
 
-    Unchanged settings are not validated, because earlier releases stored settings that are invalid today.
+    Unchanged settings are not validated, because earlier releases stored settings that are invalid today. They also
+    stored fewer settings.
     """
-    settings = _with_defaults(old["vectorIndexType"], config)
-    if settings != old["vectorIndexConfig"]:
-        _check_settings(old["vectorIndexType"], settings)
-        _check_fixed(old["vectorIndexType"], old["vectorIndexConfig"], settings)
+    index_type = old["vectorIndexType"]
+    before, settings = _with_defaults(index_type, old), _with_defaults(index_type, config)
+    if settings != before:
+        _check_settings(index_type, settings)
+        _check_fixed(index_type, before, settings)
+        if not _has_rq(before):
+            _check_rq_distance(settings)
     return settings
 
 
@@ -109,21 +115,41 @@ def _with_defaults(index_type: str, config: Mapping[str, Any]) -> Document:
     given = optional_object("vectorIndexConfig", config.get("vectorIndexConfig"))
     if index_type == "hfresh" and (others := sorted({"bq", "pq", "sq"} & given.keys())):
         raise Refusal(f"hfresh takes no settings of {others[0]}: leave them out, it always has rq with 1 bit")
-    is_newer = index_type == "hfresh" and "multivector" in given  # servers support this in 1.40 and later
-    return _merge(INDEX_DEFAULTS[index_type] | ({"multivector": HNSW["multivector"]} if is_newer else {}), given)
+    settings = _merge(INDEX_DEFAULTS[index_type], given)
+    if index_type == "hfresh":
+        _complete_hfresh(settings)
+    return settings
+
+
+def _complete_hfresh(settings: Document) -> None:
+    """Add the settings that a server shows for an hfresh index, but does not read, and those that it derives."""
+    rq, multi = settings["rq"], settings["multivector"]
+    rq.update(rescoreFactor=0, trainingLimit=0)
+    if rq["rescoreLimit"] < 0:
+        rq["rescoreLimit"] = HFRESH["rq"]["rescoreLimit"]
+    multi.update(aggregation="", enabled=multi["enabled"] or multi["muvera"]["enabled"])
 
 
 def _check_fixed(index_type: str, old: Document, new: Document) -> None:
     for path in FIXED[index_type].split():
         check_unchanged(path, *(reduce(getitem, path.split("."), each) for each in (old, new)))
-    if index_type == "hfresh":
-        muvera = (mapping(mapping(each.get("multivector")).get("muvera")) for each in (old, new))
-        check_unchanged("multivector.muvera.enabled", *(bool(each.get("enabled")) for each in muvera))
     if index_type == "dynamic":
         for inner in ("hnsw", "flat"):
             _check_fixed(inner, old[inner], new[inner])
     elif old["rq"]["enabled"] and new["rq"]["enabled"]:
-        check_unchanged("rq.bits", old["rq"]["bits"], new["rq"]["bits"])
+        for key in ("bits", "centering"):
+            check_unchanged(f"rq.{key}", old["rq"].get(key), new["rq"].get(key))
+
+
+def _has_rq(settings: Document) -> bool:
+    """Return True if an index, or a part of a dynamic index, is compressed with RQ."""
+    parts = (settings, mapping(settings.get("hnsw")), mapping(settings.get("flat")))
+    return any(mapping(part.get("rq")).get("enabled") for part in parts)
+
+
+def _check_rq_distance(settings: Document) -> None:
+    if _has_rq(settings):
+        _check_choice("the distance of an index with rq", settings["distance"], ("cosine", "dot", "l2-squared"))
 
 
 def _check_settings(index_type: str, settings: Document) -> None:
@@ -140,9 +166,7 @@ def _check_settings(index_type: str, settings: Document) -> None:
     elif index_type == "flat":
         _check_flat(settings)
     elif index_type == "hfresh":
-        _check_choice("rq.enabled of hfresh", settings["rq"]["enabled"], (True,))
-        check_range(settings, "maxPostingSizeKB", 8, 1024)
-        check_range(settings, "replicas", 0, 10)
+        _check_hfresh(settings)
     else:
         for inner in ("hnsw", "flat"):
             _check_settings(inner, settings[inner])
@@ -158,6 +182,23 @@ def _check_flat(settings: Document) -> None:
             raise Refusal(f"{name}.cache needs {name}.enabled")
 
 
+def _check_hfresh(settings: Document) -> None:
+    _check_choice("rq.enabled of hfresh", settings["rq"]["enabled"], (True,))
+    _check_choice("rq.centering of hfresh", settings["rq"]["centering"], (False,))
+    check_range(settings, "maxPostingSizeKB", 8, 1024)
+    check_range(settings, "replicas", 0, 10)
+    if not settings["multivector"]["enabled"]:
+        return
+    muvera = settings["multivector"]["muvera"]
+    if not muvera["enabled"]:
+        raise Refusal("multi-vectors in an hfresh index need multivector.muvera.enabled")
+    for name, most in {"ksim": 10, "dprojections": 1024, "repetitions": 256}.items():
+        check_range(muvera, name, 1, most)
+    length = muvera["repetitions"] * 2 ** muvera["ksim"] * muvera["dprojections"]
+    if length > MAX_MUVERA_LENGTH:
+        raise Refusal(f"repetitions * 2**ksim * dprojections must be at most {MAX_MUVERA_LENGTH}, it is {length}")
+
+
 def _check_hnsw(settings: Document) -> None:
     check_range(settings, "maxConnections", 4, 2047)
     check_range(settings, "efConstruction", 4)
@@ -168,6 +209,13 @@ def _check_hnsw(settings: Document) -> None:
         _check_choice("pq.encoder.distribution", settings["pq"]["encoder"]["distribution"], ("log-normal", "normal"))
     if settings["multivector"]["muvera"]["enabled"]:
         check_range(settings["multivector"]["muvera"], "ksim", 0, 10)
+    for name in QUANTIZERS:
+        check_range(settings[name], "rescoreLimit", -1)
+    if settings["rq"]["enabled"] and settings["rq"]["centering"]:
+        _check_choice("rq.bits with centering", settings["rq"]["bits"], (1, 4))
+        check_range(settings["rq"], "trainingLimit", 1)
+        if settings["multivector"]["enabled"] and not settings["multivector"]["muvera"]["enabled"]:
+            raise Refusal("rq.centering takes multi-vectors only with multivector.muvera.enabled")
 
 
 def _check_choice(name: str, value: object, choices: tuple[object, ...]) -> None:
@@ -187,16 +235,24 @@ def _merge(defaults: Mapping[str, Any], given: Mapping[str, Any]) -> Document:
 
     Unknown keys are ignored. `_merge_value` handles values of the wrong type.
     """
-    if defaults is HNSW["rq"] and given.get("bits") == 1:
-        defaults = {**defaults, "rescoreLimit": 512}
-    return {key: _merge_value(key, default, given.get(key)) for key, default in defaults.items()}
+    return {key: _merge_value(key, default, given) for key, default in defaults.items()}
 
 
-def _merge_value(key: str, default: Any, given: Any) -> Any:
+def _rescore_factor(given: Any) -> float:
+    if type(given) not in (int, float) or not (given in (-1, 0) or given >= 1):
+        raise Refusal(f"rescoreFactor must be -1, for automatic, or at least 1, {excerpt(given)} was given")
+    factor: float = given
+    return factor
+
+
+def _merge_value(key: str, default: Any, settings: Mapping[str, Any]) -> Any:
     """Return the given value of one setting, or its default if the value is missing or has the wrong type.
 
     Integer settings are different: a float raises `Refusal`, and any other wrong type gives 0.
     """
+    given = settings.get(key)
+    if key == "rescoreFactor" and key in settings:
+        return _rescore_factor(given)
     if is_object(default):
         return _merge(default, given if is_object(given) else {})
     if given is None or type(given) is type(default):

@@ -15,7 +15,7 @@ from weaviate.local.objects.property_values import date_text, nanoseconds
 from weaviate.local.search import bm25
 from weaviate.local.search.filters import Evaluation, parse_filter, parse_path
 from weaviate.local.search.hybrid import hybrid_argument
-from weaviate.local.search.near import Near, check_targets, near_argument, vector_search
+from weaviate.local.search.near import Near, check_has_vector, check_targets, near_argument, vector_search
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -46,12 +46,6 @@ def aggregate(
     objects = list(partition.inserted(partition.documents if documents is None else documents))
     if path is None:
         return [ObjectMetrics(collection, objects, None, exact=True)]
-    if (
-        documents is not None
-        and path[0] in collection.references
-        and any(each.properties.get(path[0]) for each in objects)
-    ):
-        server.store.note_fault(server_faults.GROUP_BY_REFERENCE, path[0])
     return [
         ObjectMetrics(collection, members, {"path": list(path), "value": value}, exact=True)
         for value, members in _grouped(collection, objects, path, arguments.get("limit"))
@@ -86,7 +80,7 @@ def _searched_documents(
     allowed: set[int] | None = None
     if where is not None:
         clause = parse_filter(where, collection, server.store)
-        allowed = Evaluation(collection, tenant, server.store, has_geo_index=False).found(clause)
+        allowed = Evaluation(collection, tenant, server.store).found(clause)
     if hybrid is not None:
         return _hybrid_documents(server, collection, tenant, hybrid, allowed, limit)
     if near is None:
@@ -108,7 +102,7 @@ def _nearest(
     check_targets(collection, near.targets)
     search = vector_search(near.with_first_target(), server, collection, tenant)
     found = search.run(collection.partition(tenant), allowed, limit)
-    search.note_faults(server.store, len(found), allowed)
+    search.note_faults(server.store)
     return found
 
 
@@ -122,13 +116,14 @@ def _hybrid_documents(
 ) -> set[int]:
     """Return the document numbers that the vector part or the keyword part of a hybrid search finds.
 
-    As on the server, the keyword part ignores the filter `allowed` and the argument `properties`.
+    As on the server, the keyword part ignores the argument `properties`.
     """
     hybrid = hybrid_argument(argument)
+    check_has_vector(collection)
     if len(collection.searched_vectors) > 1 and len(Near("hybrid", argument).targets) != 1:
         raise Refusal("aggregates with hybrid search a single vector: name it in targetVectors")
     by_text = hybrid.near is not None and hybrid.near.kind == "nearText" and not argument.get("searches")
-    if limit is None and (hybrid.alpha == 1 or not (argument.get("vector") or by_text)):
+    if limit is None and not (argument.get("vector") or by_text):
         raise Refusal("aggregates with hybrid need objectLimit")
     most = server_faults.HYBRID_RESULTS if limit is None else limit
     near: list[tuple[int, float]] = []
@@ -142,7 +137,7 @@ def _hybrid_documents(
         wanted = bm25.keywords(collection, hybrid.text, texts, argument.get("bm25SearchOperator"))
         ranking = bm25.Ranking(wanted, collection, collection.partition(tenant))
         ranking.note_faults(server.store)
-        scored = ranking.best(most)
+        scored = ranking.best(most, allowed)
         if hybrid.near is not None and argument.get("maxVectorDistance") is not None:
             within = {document for document, _ in near}
             scored = [(document, score) for document, score in scored if document in within]

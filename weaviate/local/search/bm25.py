@@ -66,14 +66,12 @@ def keywords(
 
 
 def _weighted(given: str) -> tuple[str, float]:
-    """Split `title^2` into name and weight. The default weight is 1, and an invalid weight is 0, as on the server."""
-    # The server drops the error of parsing the number:
-    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/bm25_searcher.go#L302-L303
+    """Split `title^2` into name and weight. The default weight is 1."""
     name, *weights = given.split("^")
     try:
         return name, float(weights[0]) if weights else 1.0
     except ValueError:
-        return name, 0.0
+        raise Refusal(f"the weight in '{given}' must be a number, as in '{name}^2'") from None
 
 
 class Ranking:

@@ -180,14 +180,9 @@ class OnlyStopwords(Refusal):
 
 
 class Evaluation:
-    """Evaluates filters on the objects of one class, or of one tenant. Callers must not modify the returned sets.
+    """Evaluates filters on the objects of one class, or of one tenant. Callers must not modify the returned sets."""
 
-    `has_geo_index` is False for requests in which a real server does not use the geo index. A geo filter that matches
-    objects then causes a `ProductionWarning`.
-    """
-
-    def __init__(self, collection: Collection, tenant: str, store: Store, *, has_geo_index: bool = True) -> None:
-        self.has_geo_index = has_geo_index
+    def __init__(self, collection: Collection, tenant: str, store: Store) -> None:
         self._enough: int | None = None
         self._ids_as_written = False
         self._stale_reference: tuple[str, str] | None = None
@@ -242,14 +237,14 @@ class Evaluation:
             from_index = index.having(clause.value) if clause.operator == "NotEqual" else found
             self.note_late_objects(measured, from_index)
             self.note_underscore(measured, from_index)
-            self.note_stale_lengths(measured, clause, from_index)
             return found
         if is_reference(definition):
             return self.referring(clause)
         if clause.operator == "IsNull":
             found = self.null_index(definition).having(_single(clause))
             self.note_late_objects(name, found)
-            self.note_stale_nulls(name, clause, found)
+            if clause.value:
+                self.note_underscore(name, found)
             return found
         return self.matching(clause, definition)
 
@@ -312,26 +307,6 @@ class Evaluation:
         """
         if name.startswith("_") and any(name in self.partition.documents[each].properties for each in documents):
             self.store.note_fault(server_faults.UNDERSCORE_NAME, name)
-
-    def note_stale_lengths(self, name: str, clause: WhereClause, documents: set[int]) -> None:
-        """Record a `STALE_STATE` warning if a server's stale length index would not match exactly `documents`."""
-        compare = COMPARISONS[clause.operator if clause.operator in RANGES else "Equal"]
-        for document, lengths in self.partition.stale_states.get(("indexPropertyLength", name), {}).items():
-            if any(compare(length, clause.value) for length in lengths) != (document in documents):
-                self.store.note_fault(server_faults.STALE_STATE, name)
-                return
-
-    def note_stale_nulls(self, name: str, clause: WhereClause, documents: set[int]) -> None:
-        """Record a `STALE_STATE` warning if a real server's null index for the property `name` would be out of date.
-
-        A wrong entry always causes the warning. A missing entry for one of `documents` causes it only for the filter
-        `IsNull true`, because the client's workaround for missing entries sends `IsNull false`.
-        """
-        stale = self.partition.stale_states.get(("indexNullState", name), {})
-        if any(stale.values()) or (clause.value and not documents.isdisjoint(stale)):
-            self.store.note_fault(server_faults.STALE_STATE, name)
-        if clause.value:
-            self.note_underscore(name, documents)
 
     def note_blank_texts(self, definition: Mapping[str, Any]) -> None:
         """Record a `BLANK_TEXT` warning for a filter that reads the keyword index of a property with a blank text."""
@@ -397,9 +372,7 @@ class Evaluation:
             if not has_filterable_index(definition):
                 raise _missing_index(name)
             found = self.nearby(name, clause.value)
-            if found and not self.has_geo_index:
-                self.store.note_fault(server_faults.GEO_FILTER, name)
-            elif len(found) > server_faults.GEO_MATCHES * len(self.partition.shards):
+            if len(found) > server_faults.GEO_MATCHES * len(self.partition.shards):
                 self.store.note_fault(server_faults.GEO_LIMIT, name)
             return found
         if clause.operator == "WithinGeoRange":
@@ -529,7 +502,7 @@ class Evaluation:
         return self.partition.index(f"null {name}", lambda stored: (stored.properties.get(name) in (None, "", []),))
 
     def length_index(self, definition: Mapping[str, Any]) -> TermIndex:
-        """Return the index for `len(...)` filters on a property. Missing values have length 0 if nulls are indexed."""
+        """Return the index for `len(...)` filters on a property. Missing values have length 0."""
         name, data_type = definition["name"], data_type_of(definition)
         if not self.settings.get("indexPropertyLength"):
             raise _missing_index(f"len({name})", "invertedIndexConfig.indexPropertyLength")
@@ -540,7 +513,7 @@ class Evaluation:
         def lengths(stored: StoredObject) -> Iterable[Term]:
             value = stored.properties.get(name)
             if value is None:
-                return (0,) if self.settings.get("indexNullState") else ()
+                return (0,)
             return () if data_type == "uuid" else (len(value),)
 
         return self.partition.index(f"len {name}", lengths)

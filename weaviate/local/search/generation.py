@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 
     from weaviate.local.modules import ModuleFunction
     from weaviate.local.server_settings import ServerState
+    from weaviate.local.storage.collection import Collection
 
 ResultT = TypeVar("ResultT", bound=Row | RowGroup)
 # Prompts are filled by the rules of the server:
@@ -27,13 +28,25 @@ ResultT = TypeVar("ResultT", bound=Row | RowGroup)
 PLACEHOLDER = re.compile(r"\{([\w\s]*)\}", re.ASCII)
 
 
+def check_rerank(collection: Collection, argument: Mapping[str, Any]) -> None:
+    """Raise `Refusal` unless a rerank has a query, and reads a text or a blob.
+
+    A server checks that only in search messages. Over GraphQL it scores empty texts, which is of no use either.
+    """
+    if not (argument.get("query") or "").strip():
+        raise Refusal("rerank needs a query")
+    if not (name := argument.get("property")):
+        raise Refusal("rerank needs a property")
+    data_type = data_type_of(collection.require_property(name))
+    if data_type not in ("text", "blob"):
+        raise Refusal(f"rerank reads a property of the type text or blob, '{name}' has the type {data_type}")
+
+
 def rerank(server: ServerState, results: Sequence[ResultT], argument: Mapping[str, Any]) -> list[ResultT]:
-    """Sort results by the reranker's scores, best first. A property value that is not a string is scored as ""."""
+    """Sort results by the reranker's scores, best first. A missing value is scored as ""."""
     reranker = require_function(server.reranker, "reranker", "reranker", "word_reranker")
     if not results:
         return []
-    if not (name := argument.get("property")):
-        raise Refusal("rerank needs a property")
     if ungrouped := keyword_results_of(results):
         rows = rerank(server, ungrouped.rows, argument)
         groups = group_by_words(rows, ungrouped.group_by, rows[0].collection, is_hybrid=False)
@@ -42,9 +55,9 @@ def rerank(server: ServerState, results: Sequence[ResultT], argument: Mapping[st
             replace(group, rerank_score=group.hits[0].rerank_score, keyword_results=ungrouped) for group in groups
         ]
         return cast("list[ResultT]", scored)
-    values = [first_row(each).stored.properties.get(name) for each in results]
-    texts = [value if isinstance(value, str) else "" for value in values]
-    scores: list[float] = reranker.call(lambda given: list(map(float, given)), argument.get("query") or "", texts)
+    values = [first_row(each).stored.properties.get(argument["property"]) for each in results]
+    texts = [value or "" for value in values]
+    scores: list[float] = reranker.call(lambda given: list(map(float, given)), argument["query"], texts)
     if len(scores) != len(results) or not all(map(isfinite, scores)):
         raise reranker.error(f"must return a finite number for each of {len(results)} texts, it returned {scores[:10]}")
     ranked = sorted(zip(scores, results, strict=True), key=lambda pair: -pair[0])

@@ -8,7 +8,6 @@ from math import inf
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import rescore_limit
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import mapping, objects, parse_uuid
 from weaviate.local.objects.beacons import parse as parse_beacon
@@ -100,6 +99,12 @@ def _depth(value: Any) -> int:
     return 1 + (_depth(value[0]) if value else 0) if is_list(value) else 0
 
 
+def check_has_vector(collection: Collection) -> None:
+    """Raise `Refusal` if a class has no vector."""
+    if not collection.vector_indexes:
+        raise Refusal(f"class '{collection.name}' is configured without a vector index: add a named vector to it")
+
+
 def check_targets(collection: Collection, targets: Sequence[str]) -> None:
     """Raise `Refusal` if a search names no target vectors, although the class has several and no default vector."""
     if not targets and len(collection.searched_vectors) > 1:
@@ -115,7 +120,11 @@ def metric_of(collection: Collection, name: str) -> str:
 def has_certainty(collection: Collection, near: Near) -> bool:
     """Return True if a search has a certainty: it uses a single vector, with the cosine distance."""
     names = [name for name in near.targets or collection.searched_vectors if name in collection.vector_indexes]
-    return len(near.targets) <= 1 and all(metric_of(collection, name) == "cosine" for name in names)
+    return (
+        bool(collection.vector_indexes)
+        and len(near.targets) <= 1
+        and all(metric_of(collection, name) == "cosine" for name in names)
+    )
 
 
 def check_certainty(collection: Collection, near: Near) -> None:
@@ -160,14 +169,10 @@ class VectorSearch:
         """Return True for a distance within the threshold."""
         return self.within is None or distance <= self.within + ROUNDING
 
-    def note_faults(self, store: Store, count: int, allowed: AbstractSet[int] | None) -> None:
-        """Note the bugs that would keep a real server from finding `count` objects among those in `allowed`."""
+    def note_faults(self, store: Store) -> None:
+        """Note the objects that `run` has left out, as a real server does, because they lack a target vector."""
         for name in sorted(self.lacking):
             store.note_fault(server_faults.MISSING_VECTOR, name, self.method)
-        if allowed is None or len(allowed) >= server_faults.HFRESH_EXACT_MATCHES:
-            for name in self.names:
-                if (limit := rescore_limit(self.collection.vector_indexes[name])) and count > limit:
-                    store.note_fault(server_faults.RESCORE_LIMIT, self.collection.name, limit)
 
     def unlimited(self) -> VectorSearch:
         """Return the same search without its maximum distance."""
@@ -226,6 +231,7 @@ def normalized(found: Mapping[int, float]) -> dict[int, float]:
 
 def vector_search(near: Near, server: ServerState, collection: Collection, tenant: str) -> VectorSearch:
     """Build the `VectorSearch` for a near* argument: take its vectors, look up its object, or vectorize its text."""
+    check_has_vector(collection)
     check_targets(collection, near.targets)
     names = tuple(near.targets or collection.searched_vectors)
     if near.kind == "nearText":

@@ -18,7 +18,7 @@ from weaviate.local.objects.property_values import nanoseconds
 from weaviate.local.search import bm25, grouping
 from weaviate.local.search.filters import Evaluation, parse_filter
 from weaviate.local.search.hybrid import autocut, explained, hybrid_argument
-from weaviate.local.search.near import check_certainty, check_targets, near_argument, vector_search
+from weaviate.local.search.near import check_certainty, check_has_vector, check_targets, near_argument, vector_search
 from weaviate.local.search.result_rows import (
     DISTANCES,
     SCORES,
@@ -85,6 +85,8 @@ class ObjectSearch:
         where: Mapping[str, Any] | None = arguments.get("where")
         alone = self.near is None and where is None and not searches and not arguments.get("sort")
         self.after = check_cursor(arguments.get("after"), arguments.get("limit"), self.offset, alone=alone)
+        if "certainty" in additional_fields:
+            check_has_vector(collection)
         self.partition = collection.partition(self.tenant)
         self.clause = None if where is None else parse_filter(where, collection, server.store)
         self.evaluation = Evaluation(collection, self.tenant, server.store)
@@ -197,8 +199,7 @@ class ObjectSearch:
         # With a limit, the server applies the threshold after the limit, unless it combines several vectors.
         late = self.arguments.get("limit") is not None and len(search.names) == 1
         found = (search.unlimited() if late else search).run(self.partition, self.allowed, self.offset + limit)
-        reached = sum(search.reaches(distance) for _, distance in found) if search.within is not None else len(found)
-        search.note_faults(self.server.store, reached, self.allowed)
+        search.note_faults(self.server.store)
         group_by: Mapping[str, Any] | None = self.arguments.get("groupBy")
         if group_by is not None:
             rows = [self.document_row(document, distance=distance) for document, distance in found]
@@ -251,7 +252,7 @@ class ObjectSearch:
             whole = furthest is not None
             every = search.unlimited().run(self.partition, self.allowed, None if whole else depth)
             near = [(document, distance) for document, distance in every if search.reaches(distance)]
-            search.note_faults(self.server.store, len(near[:depth]), self.allowed)
+            search.note_faults(self.server.store)
         scored: Found = []
         if hybrid.alpha < 1:
             scored = self.ranked(self.ranking(hybrid.text, argument, argument.get("bm25SearchOperator")), depth)

@@ -177,7 +177,7 @@ class Collection:
             raise Refusal(
                 f"vector {name or 'default'} must be a list of numbers: multi-vectors need multivector.enabled"
             )
-        raise Refusal(f"vector {name} is a multi-vector: it must be a list of lists of numbers", 500)
+        raise Refusal(f"vector {name} is a multi-vector: it must be a list of lists of numbers")
 
     @property
     def time_to_live(self) -> Mapping[str, Any]:

@@ -38,10 +38,11 @@ class MultiVector(FloatArray):
 
     @classmethod
     def of(cls, parts: Sequence[Sequence[float]]) -> Self:
-        """Build a multi-vector from its vectors. Raises status 500 unless they all have the same length above 0."""
+        """Build a multi-vector from its vectors. Raises `Refusal` unless they all have the same length above 0."""
         lengths = set(map(len, parts))
         if len(lengths) != 1 or 0 in lengths:
-            raise Refusal(f"the vectors of a multi-vector need one length above 0, {sorted(lengths)} was given", 500)
+            message = f"the vectors of a multi-vector need one length above 0, {sorted(lengths)} was given"
+            raise Refusal(message, 422 if 0 in lengths else 500)
         joined = cls("f", [number for part in parts for number in part])
         (joined.dimensions,) = lengths
         return joined

@@ -10,7 +10,7 @@ from weaviate._core.arguments import release_numbers
 from weaviate.local.exchange import VERSION, Refusal, ServerError
 from weaviate.local.storage.collection import ONLY, Collection, History
 from weaviate.local.storage.partition import Partition, StoredObject
-from weaviate.local.storage.stale_states import follow_references, follow_write
+from weaviate.local.storage.stale_states import follow_references
 
 if TYPE_CHECKING:
     from array import array
@@ -169,8 +169,7 @@ class Store:
         self.save_class(collection)
         for tenant, partition in collection.partitions.items():
             self.journal.save_partition(collection.name, tenant, collection.tenants.get(tenant, "HOT"), partition)
-            for stored in partition.documents.values():
-                self.journal.save_object(collection.name, tenant, stored, partition.vectors(stored.document))
+            self._save_objects(collection.name, tenant, partition)
 
     def save_class(self, collection: Collection) -> None:
         """Record a new or changed class definition in the journal, and clear the caches that depend on it."""
@@ -186,6 +185,20 @@ class Store:
             before = {tenant: [each.next_document, now] for tenant, each in partitions if each.objects}
             collection.history.late_properties |= {each["name"]: before for each in definitions}
         self.save_class(collection)
+
+    def drop_vector(self, collection: Collection, name: str) -> None:
+        """Delete a named vector from a class, and from the objects of all its tenants, also of inactive ones."""
+        del collection.document["vectorConfig"][name]
+        if not collection.document["vectorConfig"]:
+            del collection.document["vectorConfig"]
+        self.save_class(collection)
+        for tenant, partition in collection.partitions.items():
+            if partition.columns.pop(name, None) is not None:
+                self._save_objects(collection.name, tenant, partition)
+
+    def _save_objects(self, class_name: str, tenant: str, partition: Partition) -> None:
+        for stored in partition.documents.values():
+            self.journal.save_object(class_name, tenant, stored, partition.vectors(stored.document))
 
     def drop_class(self, name: str) -> None:
         """Delete a class with all its objects."""
@@ -269,10 +282,8 @@ class Store:
     ) -> None:
         """Do the bookkeeping for an object that `new` replaces, or that is deleted if `new` is None.
 
-        Tracks the index entries that a real server would leave stale, and updates the BM25 statistics. Deletes the old
-        object's row from the file, unless `new` keeps its document number.
+        Updates the BM25 statistics. Deletes the old object's row from the file, unless `new` keeps its document number.
         """
-        follow_write(collection, partition, old, new)
         if new is None or new.document != old.document:
             self.journal.drop_object(collection.name, tenant, old.document)
         if collection.count_lost_texts(partition, old, new):
