@@ -152,8 +152,8 @@ def test_as_an_error_our_category_stops_a_write_before_it_adds_a_property(tmp_pa
 
 
 def test_advice_to_delete_ends_with_the_last_version_that_had_the_bug():
-    with pytest.warns(WeaviateWarning, match=r"^Weaviate keeps the old length .* again\. This bug was last seen on"):
-        server_faults.STALE_STATE.warn("title")
+    with pytest.warns(WeaviateWarning, match=r"^Weaviate misses objects.* IsNull\. This bug was last seen on"):
+        server_faults.UNDERSCORE_NAME.warn("title")
 
 
 def test_a_bug_with_a_known_fix_names_no_last_version():

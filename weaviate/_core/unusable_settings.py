@@ -1,7 +1,7 @@
 """Find the settings that a server stores, although it can't build the index of a class with them.
 
 A new class with such a setting can store nothing. An existing class works until the next restart, and is then not
-loaded. A release that is not named here may know more values, or may check them in time.
+loaded.
 """
 
 from __future__ import annotations
@@ -35,18 +35,13 @@ ASYNC_RANGES: dict[str, tuple[int, int | None]] = {
 https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index_async_replication.go
 """
 
-_LAST_KNOWN = (1, 41)
-"""Source after 1.40 has the same five distances, and its parser of a flat index still takes any text."""
-
 _FIRST_WITH_DICTIONARIES = (1, 34, 1)
 
 
 def unusable_settings(definition: JsonObject, release: tuple[int, ...]) -> list[str]:
     """Describe each setting of a class that a server of this release stores, but can't use."""
-    if not release or release[:2] > _LAST_KNOWN:
-        return []
     found = [*_unknown_distances(definition), *_zero_shards(definition)]
-    if release >= _FIRST_WITH_DICTIONARIES:
+    if not () < release < _FIRST_WITH_DICTIONARIES:
         found += _unreadable_replacements(definition)
     # Earlier releases have other ranges. The other later ones check first, and skip a stored value that is invalid.
     if (1, 36, 6) <= release < (1, 38, 10) or release == (1, 39, 0):

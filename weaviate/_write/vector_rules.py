@@ -7,11 +7,11 @@ can't be corrected.
 The server compares the old and the new texts to decide whether it embeds an object again, and has these bugs:
 
 * It compares before it removes the properties that are set to null, so a removed text stays in the vector.
-* In a patch with a tenant, it does not find the old object, and always computes a new vector. Later source of the
-  server finds it, but the first release with that fix is unknown.
-* It may compare texts that are not a source of the named vector. Newer servers don't if the vector lists its sources.
+* In a patch with a tenant, older releases don't find the old object, and always embed (`TENANT_PATCH_EMBEDS`).
+* It may compare texts that are not a source of the vector. Since the fix of `WRONG_SOURCES_COMPARED`, only a
+  vector of multi2vec-bind is affected.
 * It keeps the old vector if nothing is left to embed.
-* It does not compare sources that are not texts. Newer servers do, so they miss only a removed value.
+* It does not compare sources that are not texts. Since the same fix, it misses only a removed value.
 * It reads stored dates and uuids as strings, so a patch embeds them, unlike a write of the whole object.
 
 A bulk update empties a text before removing it, and sends the stored vectors with the patch. A single update refuses
@@ -21,8 +21,7 @@ not give, and could undo another writer's change. So an update that is sure to l
 refused.
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/merge.go#L247
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modules/compare.go#L113
-https://github.com/weaviate/weaviate/pull/11789
-https://github.com/weaviate/weaviate/blob/3fb646eab51dd40690310ae1b51bc5671005f24f/usecases/objects/merge.go
+https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/modules/compare.go#L152
 """
 
 from __future__ import annotations
@@ -45,7 +44,7 @@ from weaviate._core.definitions import (
     without_dropped_vectors,
 )
 from weaviate._core.objects import ObjectContent, differences, vectors_of
-from weaviate._core.server_faults import may_have_unknown_fixes
+from weaviate._core.server_faults import TENANT_PATCH_EMBEDS, WRONG_SOURCES_COMPARED
 from weaviate.connect.encoding import encode_json
 
 if TYPE_CHECKING:
@@ -56,25 +55,26 @@ if TYPE_CHECKING:
 _TEXTS = frozenset({"text", "string", "text[]", "string[]"})
 _BLOBS = frozenset({"blob", "blobHash"})
 
-_FIRST_THAT_COMPARES_SOURCES = (1, 40, 1)
-"""The first release that is known to compare exactly the `properties` that a vector lists. 1.40.0-dev does not."""
-
-_FIRST_THAT_MAY_COMPARE_SOURCES = (1, 37)
-"""That fix was made for 1.37, so patches of 1.37 to 1.39 may have it. The first of them are unknown."""
-
-_FIRST_THAT_EMBEDS_NUMBERS = (1, 37)
-"""1.30 embeds only texts, also if a vector lists other sources. The first release that embeds them is unknown."""
-
-_LAST_THAT_EMBEDS_EMPTY_TEXTS = (1, 30)
-"""1.37 asks no provider for an empty text. The first release that does so is unknown."""
-
 _INVISIBLE_TEXT = "\N{ZERO WIDTH SPACE}"
 """The placeholder for the tokenization "field", which does not trim it. So it does not run into `BLANK_TEXT`."""
+
+
+def _embeds_only_texts(release: tuple[int, ...]) -> bool:
+    """Return True for a release that embeds no listed number, and that also sends an empty text to the provider.
+
+    https://github.com/weaviate/weaviate/blob/v1.33.0/usecases/modulecomponents/vectorizer/object_texts.go
+    """
+    return () < release < (1, 33)
 
 
 def _is_filled(value: object) -> bool:
     """Return False for None, and for an empty text or list. Unlike `bool`, this accepts a numpy array, and 0."""
     return value is not None and length_hint(value, 1) > 0
+
+
+def always_embeds(body: JsonObject, release: tuple[int, ...]) -> bool:
+    """Return True if a server of this release computes each vector that the patch lacks, whatever the patch changes."""
+    return "tenant" in body and TENANT_PATCH_EMBEDS.is_in(release)
 
 
 class PatchPlan(NamedTuple):
@@ -214,7 +214,7 @@ class VectorRules:
 
         Without the values of `stored`, return those for which that is possible.
         """
-        if release[:2] <= _LAST_THAT_EMBEDS_EMPTY_TEXTS:
+        if _embeds_only_texts(release):
             return set()
         values: JsonObject = body["properties"]
         emptied = {name: "" for name, value in values.items() if isinstance(value, str) and not value}
@@ -232,17 +232,13 @@ class VectorRules:
         new_texts = {name: value for name, value in changes.items() if _is_filled(value) and self._is_text(name, value)}
         outdated = self.left_to_server(body) & self.computed_from(changes)
         embedded = self.computed_from(new_texts)
-        if release < (1, 30):  # 1.24 embeds only for a changed source, even with a tenant
+        if () < release < (1, 30):  # 1.24 embeds only for a changed source, even with a tenant
             return outdated <= embedded
-        # Only what a server does both with and without the fixes is sure.
-        always_embeds = "tenant" in body and not may_have_unknown_fixes(release)
-        if always_embeds or outdated <= embedded:
+        if always_embeds(body, release) or outdated <= embedded:
             return True
         if not embedded:  # no source gets a new text
             return False
-        compares_sources = release >= _FIRST_THAT_MAY_COMPARE_SOURCES
-        others = outdated - embedded
-        return all(self._compares_all_texts(each, compares_sources=compares_sources) for each in others)
+        return all(self._compares_all_texts(each, release) for each in outdated - embedded)
 
     def needless_vectors(self, body: JsonObject, stored: JsonObject | None, release: tuple[int, ...]) -> list[str]:
         """Return the vectors that the server computes again, although the patch changes none of their sources.
@@ -260,49 +256,43 @@ class VectorRules:
         return needless
 
     def ignored_sources(self, body: JsonObject, release: tuple[int, ...]) -> list[str]:
-        """Return the sources in the patch whose change a server of this release ignores, because they are not texts."""
-        sees_changes = "tenant" in body or release >= _FIRST_THAT_COMPARES_SOURCES
+        """Return the sources in the patch that a server of this release embeds, but whose change it misses."""
+        sees_changes = always_embeds(body, release) or not WRONG_SOURCES_COMPARED.is_in(release)
         ignored: list[str] = []
         for vector in sorted(self.left_to_server(body)):
             listed = self._listed_properties(vector)
             for name, value in body["properties"].items():
                 is_unseen = value is None or (name in listed and not sees_changes)
-                if is_unseen and not self._is_text(name, value) and self._is_source(name, value, vector):
+                is_embedded = self._data_type(name) in _BLOBS or not _embeds_only_texts(release)
+                if (
+                    is_unseen
+                    and is_embedded
+                    and not self._is_text(name, value)
+                    and self._is_source(name, value, vector)
+                ):
                     ignored.append(name)
         return ignored
-
-    def stale_sources(self, body: JsonObject, release: tuple[int, ...]) -> list[str]:
-        """Return the `ignored_sources` of which it is sure that this release embeds them, and misses their change."""
-        if release < _FIRST_THAT_EMBEDS_NUMBERS:
-            return []
-        may_see_changes = may_have_unknown_fixes(release)
-        ignored = self.ignored_sources(body, release)
-        return [name for name in ignored if body["properties"][name] is None or not may_see_changes]
 
     def _is_embedded_anyway(
         self, vector: str, body: JsonObject, release: tuple[int, ...], *, changes_text: bool
     ) -> bool:
         """Return True if the server computes `vector` again for a patch that changes none of its sources."""
-        if "tenant" in body:
-            return True
-        compares_sources = release >= _FIRST_THAT_COMPARES_SOURCES
-        return changes_text and self._compares_all_texts(vector, compares_sources=compares_sources)
+        return always_embeds(body, release) or (changes_text and self._compares_all_texts(vector, release))
 
-    def _compares_all_texts(self, vector: str, *, compares_sources: bool) -> bool:
-        """Return True if a change of any text makes the server compute `vector` again.
-
-        `compares_sources` says whether the server has the fix for vectors that list their `properties`.
-        """
-        if compares_sources and self._listed_properties(vector):
-            return False
-        return vector != UNNAMED or bool(self._listed_sources(vector))
+    def _compares_all_texts(self, vector: str, release: tuple[int, ...]) -> bool:
+        """Return True if a change of any text makes a server of this release compute `vector` again."""
+        if WRONG_SOURCES_COMPARED.is_in(release):
+            return vector != UNNAMED or bool(self._listed_sources(vector))
+        return (
+            module_of(self.computed[vector]) == "multi2vec-bind"
+        )  # the other multimodal modules name only their fields
 
     # What the client sends instead
 
     def needs_workaround(self, body: JsonObject, release: tuple[int, ...]) -> bool:
         """Return True if the plain patch could compute a vector needlessly, or leave a removed value in it."""
         for vector in self.left_to_server(body):
-            if "tenant" in body:
+            if always_embeds(body, release):
                 return True
             for name, value in body["properties"].items():
                 if self._is_source(name, value, vector):

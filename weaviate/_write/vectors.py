@@ -16,6 +16,7 @@ from weaviate._core.definitions import (
     vectors_by_name,
 )
 from weaviate._core.objects import vector_fields, vectors_of
+from weaviate._core.server_faults import DEAD_NAMED_VECTOR
 from weaviate._core.uuids import is_blank
 from weaviate._write import marks
 from weaviate._write.vector_rules import VectorRules, indexed_vectors
@@ -52,11 +53,13 @@ VECTOR_SHAPE = Rule("", ALL, marks.ROWS, _refuse_rows)
 
 
 def _remove_by_batch(target: Target, write: Write) -> Flow[None]:
-    """A replacement updates only the indexes of the named vectors that the new object has. A batch updates all.
+    """Work around `DEAD_NAMED_VECTOR`: unlike a replacement, a batch updates the indexes of all named vectors.
 
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_put.go#L68
     """
-    definition = (yield from target.definition()) if target.has_server_faults else {}
+    if not (target.has_server_faults and DEAD_NAMED_VECTOR.is_in(target.connection.apis.release)):
+        return
+    definition = yield from target.definition()
     indexed = indexed_vectors(definition)
     if not indexed:
         return
@@ -153,7 +156,7 @@ def _way_to_remove(target: Target) -> Flow[str]:
 
 
 def _refuse_kept_value(target: Target, write: Write) -> Flow[None]:
-    """The server compares only texts, so a vector keeps the former value of a source such as a number."""
+    """A vector keeps a removed source that is no text, such as a number. Older servers also miss its change."""
     if target.kind == "patch" and not write.marks & (marks.TYPED | marks.NONE):
         return  # the update of a dict's number stays one request
     patch = yield from computed_patch(target, write.values, write.vectors)
@@ -161,7 +164,7 @@ def _refuse_kept_value(target: Target, write: Write) -> Flow[None]:
         return
     rules, body = patch
     release = target.connection.apis.release
-    for name in rules.stale_sources(body, release):
+    for name in rules.ignored_sources(body, release):
         stored = yield from target.stored(write)
         value = body["properties"][name]
         if stored is None or (value is not None and rules.embeds_again(body, stored, release)):

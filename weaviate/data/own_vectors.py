@@ -1,7 +1,8 @@
 """Keeps `update` from replacing a program's own vectors in a class that has a vectorizer.
 
-With tenants or named vectors, the server embeds again although no source changes. Sending the stored vector back would
-prevent that, but it can undo the vector of another writer. So it is done only in a class that needs it.
+With tenants or named vectors, older servers embed again although no source changes: see `vector_rules`. Sending the
+stored vector back would prevent that, but it can undo the vector of another writer. So it is done only in a class that
+needs it.
 
 Nothing shows who has computed a stored vector, and one class can have both kinds. So such an update reads its object,
 sends the plain patch, and reads again. If the vector has changed, the update restores it, and later updates of the
@@ -19,6 +20,7 @@ from weaviate._core.definitions import section
 from weaviate._core.objects import vectors_of
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import is_wrong_vector_length
+from weaviate._write.vector_rules import always_embeds
 from weaviate._write.vectors import computed_patch
 from weaviate.data.computed_objects import ComputedObjects
 from weaviate.data.kept_vectors import Update
@@ -44,7 +46,7 @@ def update_one(
 ) -> Flow[None]:
     """Send the patch of `data_object.update`."""
     apis = target.connection.apis
-    if not (target.tenant or any(map(_may_be_text, body["properties"].values()))):
+    if not (always_embeds(body, apis.release) or any(map(_may_be_text, body["properties"].values()))):
         target.skip_look_up()  # the server embeds nothing, so the class would only decide on a line in the log
     patch = yield from computed_patch(target, body["properties"], vectors_of(body))
     if patch is None:

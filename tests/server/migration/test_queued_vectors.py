@@ -8,7 +8,9 @@ import pytest
 import weaviate
 from tests.support.indexes import assert_searchable, missed_by_search
 from tests.support.migrations import BEFORE_SWITCH, OLD, WANTED
-from tests.support.servers import since
+from tests.support.servers import NEWEST, since
+from weaviate._core.arguments import release_numbers
+from weaviate._core.server_faults import DROPPED_QUEUE
 from weaviate.util import generate_uuid5
 
 # Vectors stay queued for a second after the last write, so that the freeze comes first on a slow machine too.
@@ -39,7 +41,7 @@ class LateWriter(httpx.HTTPTransport):
         return super().handle_request(request)
 
 
-@pytest.mark.parametrize("version", since("1.37", usually=["1.39"]))
+@pytest.mark.parametrize("version", since("1.37", usually=["1.39", NEWEST]))
 def test_a_blocked_run_reaches_its_switch_and_the_advice_after_ctrl_c_rebuilds_the_index(server, version):
     url = server(version, SETTINGS).url
     with weaviate.Client(url) as client, weaviate.Client(url, transport=LateWriter(client)) as interrupted:
@@ -47,8 +49,13 @@ def test_a_blocked_run_reaches_its_switch_and_the_advice_after_ctrl_c_rebuilds_t
         client.alias.create("Article", "Article_v2")
         write(client, range(30), version=1)
 
-        with pytest.raises(KeyboardInterrupt, match="searches in Article_v2 can miss.*finish a migration"):
+        with pytest.raises(KeyboardInterrupt) as raised:
             interrupted.schema.apply(WANTED)
+        if not DROPPED_QUEUE.is_in(release_numbers(client.get_meta()["version"])):
+            assert "can miss" not in str(raised.value)
+            assert_searchable(client, "Article_v2")
+            return
+        raised.match("searches in Article_v2 can miss.*finish a migration")
         dropped = missed_by_search(client, "Article_v2")
         write(client, range(30, 40), version=1)
         client.schema.apply(WANTED, keep_old=True)

@@ -1006,11 +1006,12 @@ def test_a_first_index_in_place(server, version):
 def test_a_geo_count_after_a_batch_delete(client, name):
     client.batch.delete_objects(name, ALL | {"valueInt": 3})
     query = client.with_options(repairs=False).query.aggregate(name).with_where(HERE)
-    has_fault = faults.GEO_COUNT.is_in(release_numbers(client.get_meta()["version"]))
+    release = release_numbers(client.get_meta()["version"])
+    counted = 3 if faults.GEO_COUNT.is_in(release) else 2
 
     (row,) = query.with_meta_count().with_fields("n { count }").do()["data"]["Aggregate"][name]
 
-    assert (row["meta"]["count"], row["n"]["count"]) == ((3, 2) if has_fault else (0, 0))
+    assert (row["meta"]["count"], row["n"]["count"]) == ((0, 0) if faults.GEO_FILTER.is_in(release) else (counted, 2))
 
 
 def test_ties_in_a_sort_while_few_objects_are_in_files(client, make_class, check):

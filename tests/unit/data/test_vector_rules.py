@@ -18,7 +18,7 @@ PROPERTIES = [
 """A class lacks the property `new`, which auto-schema would add."""
 
 DAY = "2026-05-01T00:00:00Z"
-OLD, NEW = (1, 39, 0), (1, 40, 1)
+OLD, NEW = (1, 39, 0), (1, 39, 8)
 TENANT = {"tenant": "anna"}
 
 
@@ -150,8 +150,9 @@ def test_the_server_deletes_a_vector_only_if_nothing_is_left_to_embed(rules, pat
         (with_other_sources(), holding({"new": 2}), (1, 24), False),
         (two_vectors(), holding({"title": None}, **TENANT), (1, 24), False),
         (two_vectors(), holding({"title": None}, **TENANT), (1, 30), True),
-        (two_vectors(), holding({"title": "x", "note": None}), (1, 36), True),
-        (two_vectors(), holding({"title": "x", "note": None}), (1, 37), False),
+        (two_vectors(), holding({"title": None}, **TENANT), NEW, False),
+        (two_vectors(), holding({"title": "x", "note": None}), (1, 37, 14), True),
+        (two_vectors(), holding({"title": "x", "note": None}), (1, 37, 15), False),
     ],
 )
 def test_whether_a_server_is_sure_to_embed_each_changed_source(rules, patch, release, is_sure):
@@ -185,20 +186,42 @@ def test_the_vectors_that_a_server_computes_although_the_patch_changes_none_of_t
     assert {*rules.needless_vectors(patch, None, OLD)} >= {*needless}
 
 
-def of_module(module):
-    vector = {"vectorizer": module, "moduleConfig": {module: {"vectorizeClassName": False}}}
+def of_module(module, **settings):
+    vector = {"vectorizer": module, "moduleConfig": {module: {"vectorizeClassName": False} | settings}}
     return VectorRules("Memo", {"class": "Memo", "properties": PROPERTIES, **vector})
+
+
+@pytest.mark.parametrize("release", [NEW, (1, 99, 0), ()])
+@pytest.mark.parametrize(
+    ("rules", "needless"),
+    [
+        (unnamed(), []),
+        (two_vectors(), []),
+        (named(all=[]), []),
+        (of_module("multi2vec-clip", textFields=["title"]), []),
+        (of_module("multi2vec-bind", textFields=["title"]), [UNNAMED]),
+    ],
+)
+def test_a_current_server_computes_only_a_vector_of_one_module_needlessly(rules, needless, release):
+    assert rules.needless_vectors(holding({"status": "read"}, **TENANT), None, release) == needless
 
 
 @pytest.mark.parametrize(
     ("rules", "release", "textless"),
     [
         (unnamed(), OLD, {UNNAMED}),
-        (unnamed(), (1, 30, 23), set()),
+        (unnamed(), (), {UNNAMED}),
+        (unnamed(), (1, 32, 9), set()),
         (unnamed(vectorizeClassName=True), OLD, set()),
         (of_module("multi2vec-clip"), OLD, set()),
     ],
-    ids=["no text", "a server that embeds empty texts", "the class name", "a model that embeds empty texts"],
+    ids=[
+        "no text",
+        "unknown version",
+        "a server that embeds empty texts",
+        "the class name",
+        "a model that embeds empty texts",
+    ],
 )
 def test_the_vectors_that_an_empty_text_leaves_with_nothing_to_embed(rules, release, textless):
     assert rules.textless_vectors(holding({"title": ""}), holding({"title": "tides"}), release) == textless
@@ -211,6 +234,10 @@ def test_the_vectors_that_an_empty_text_leaves_with_nothing_to_embed(rules, rele
         (with_other_sources(), holding({"likes": 2}, **TENANT), OLD, []),
         (with_other_sources(), holding({"likes": 2}), NEW, []),
         (with_other_sources(), holding({"likes": None}, **TENANT), NEW, ["likes"]),
+        (with_other_sources(), holding({"likes": 2}), (1, 32, 9), []),
+        (with_other_sources(), holding({"likes": 2}), (1, 33, 0), ["likes"]),
+        (with_other_sources(), holding({"likes": None}), (), ["likes"]),
+        (unnamed(imageFields=["photo"]), holding({"photo": None}), (1, 30, 23), ["photo"]),
         (two_vectors(), holding({"likes": None}), OLD, []),
         (unnamed(imageFields=["photo"]), holding({"photo": "aGk="}), OLD, []),
     ],

@@ -12,12 +12,12 @@ TITLE = {"name": "title", "dataType": ["text"]}
 
 @pytest.fixture
 def schema():
-    """The schema of a server that is newer than the client, and so may know more keys."""
+    """The schema of a server that is newer than the client."""
 
     def answer(request):
         if request.url.path.endswith("openid-configuration"):
             return httpx.Response(404)
-        return httpx.Response(200, json={"version": "1.39.99"} if request.url.path == "/v1/meta" else {"class": "Note"})
+        return httpx.Response(200, json={"version": "1.99.0"} if request.url.path == "/v1/meta" else {"class": "Note"})
 
     transport = httpx.MockTransport(answer)
     return weaviate.Client("http://newer.test", startup_period=None, transport=transport).schema
@@ -29,21 +29,33 @@ def schema():
         ({"vectorIndexConfig": {"distnce": "dot"}}, "'distnce' in vectorIndexConfig of class Note.*'distance'"),
         ({"vectorIndexConfig": {"hnsw": {"pq": {"enable": True}}}}, "vectorIndexConfig.hnsw.pq.*'enabled'"),
         ({"vectorConfig": {"a": {"vectorIndexConfig": {"ef_construction": 9}}}}, "vectorConfig.a.*'efConstruction'"),
-        ({"vectorConfig": {"a": {"vectorizer": {"text2vec-openai": {"modle": "a"}}}}}, "'model'"),
-        ({"moduleConfig": {"generative-openai": {"baseUrl": "a"}}}, "'baseURL'"),
-        ({"moduleConfig": {"text2vec-opnai": {}}}, "'text2vec-openai'"),
         ({"properties": [TITLE | {"moduleConfig": {"text2vec-cohere": {"skipp": True}}}]}, "Note.title.*'skip'"),
     ],
 )
-def test_a_misspelled_setting_warns_if_the_server_may_be_newer(schema, settings, message):
+def test_a_misspelled_setting_is_refused_on_a_newer_server_too(schema, settings, message):
+    with pytest.raises(ValueError, match=f'{message}.*validation="off"'):
+        schema.create_class({"class": "Note", **settings})
+    with pytest.raises(ValueError, match=message):
+        schema.update_config("Note", settings)
+
+
+@pytest.mark.parametrize(
+    ("settings", "message"),
+    [
+        ({"vectorConfig": {"a": {"vectorizer": {"text2vec-openai": {"modle": "a"}}}}}, "'model'"),
+        ({"moduleConfig": {"generative-openai": {"baseUrl": "a"}}}, "'baseURL'"),
+        ({"moduleConfig": {"text2vec-opnai": {}}}, "'text2vec-openai'"),
+    ],
+)
+def test_a_misspelled_key_of_a_module_warns(schema, settings, message):
     with pytest.warns(UserWarning, match=message):
         schema.create_class({"class": "Note", **settings})
     with pytest.warns(UserWarning, match=message):
         schema.update_config("Note", settings)
 
 
-def test_a_misspelled_key_of_a_new_property_warns(schema):
-    with pytest.warns(UserWarning, match="did you mean 'tokenization'"):
+def test_a_misspelled_key_of_a_new_property_is_refused(schema):
+    with pytest.raises(ValueError, match="did you mean 'tokenization'"):
         schema.property.create("Note", TITLE | {"tokenisation": "field"})
 
 
@@ -72,7 +84,6 @@ def vector(module=None, **settings):
         (vector() | {"distance": "dot"}, "'distance' in vectorConfig.a.vectorIndexConfig"),
         ({"distance": "dot"}, "'distance' in vectorIndexConfig"),
         ({"vectorIndexConfig": {"distance_metric": "dot"}}, "'distance'"),
-        ({"vectorIndexConfig": {"Distance": "dot"}}, "'distance'"),
         ({"vectorIndexConfig": {"quantizer": {}}}, "'bq' or 'pq' or 'rq' or 'sq'"),
         ({"invertedIndexConfig": {"k1": 1}}, "'k1' in invertedIndexConfig.bm25"),
         ({"timeToLive": 60}, "'defaultTtl' in objectTtlConfig"),
@@ -155,7 +166,7 @@ def test_a_value_that_the_server_misreads_is_refused(local, call, settings, mess
         ({"properties": [TITLE | {"moduleConfig": {"text2vec-openai": {"skipp": True}}}]}, "skip"),
     ],
 )
-def test_a_misspelled_setting_is_refused_on_a_known_server(local, call, settings, meant):
+def test_a_misspelled_setting_creates_no_class(local, call, settings, meant):
     with pytest.raises(ValueError, match=f"misspelled keys.*did you mean '{meant}'"):
         getattr(local, call)({"class": "Note", **settings})
 

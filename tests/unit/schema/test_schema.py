@@ -152,26 +152,29 @@ MISSPELLED = {
 }
 
 
-def test_unknown_keys_cause_a_warning_and_are_sent_to_a_newer_server():
-    bodies = []
+def test_all_misspelled_keys_are_named_and_nothing_is_sent():
+    client, server = client_of(OK)
 
-    def newer_server(request):
-        if request.url.path.endswith("openid-configuration"):
-            return httpx.Response(404)
-        if request.method == "POST":
-            bodies.append(json.loads(request.content))
-        return httpx.Response(200, json={"version": "1.39.99"})
-
-    client = weaviate.Client("http://newer.test", startup_period=None, transport=httpx.MockTransport(newer_server))
-
-    with pytest.warns(UserWarning, match="Unknown keys in the schema") as caught:
+    with pytest.raises(ValueError, match="misspelled keys") as raised:
         client.schema.create_class(MISSPELLED)
 
-    assert bodies == [MISSPELLED]
-    assert str(caught[0].message).partition(": ")[2].partition(". ")[0].split("; ") == [
-        "'propertys' in class Article (did you mean 'properties'?)",
+    assert server.bodies == []
+    assert str(raised.value).partition(": ")[2].partition(". ")[0].split("; ") == [
         "'enable' in multiTenancyConfig of class Article (did you mean 'enabled'?)",
         "'tokenisation' in property Article.title (did you mean 'tokenization'?)",
+    ]
+
+
+def test_other_unknown_keys_cause_a_warning_and_are_sent():
+    client, server = client_of(OK)
+    definition = {"class": "Article", "propertys": [], "properties": MISSPELLED["properties"][1:]}
+
+    with pytest.warns(UserWarning, match="Unknown keys in the schema") as caught:
+        client.schema.create_class(definition)
+
+    assert server.bodies == [definition]
+    assert str(caught[0].message).partition(": ")[2].partition(". ")[0].split("; ") == [
+        "'propertys' in class Article (did you mean 'properties'?)",
         "'zzz' in property Article.meta.x",
     ]
     assert caught[0].filename == __file__
