@@ -24,7 +24,7 @@ from tests.support.stand_ins import Exchange, exchange_with
 
 Place = tuple[str | int, ...]
 
-RECORDINGS = Path(__file__).parent / "recordings"
+RECORDING = Path(__file__).parent / "recordings" / "changed_settings.json.xz"
 URL = "/v1/schema/Changed"
 LEFT_OUT = "left out"
 
@@ -71,7 +71,8 @@ def named(index: dict[str, Any], vectorizer: dict[str, Any] | None = None) -> di
 
 ON = {"enabled": True}
 CLASSES: dict[str, tuple[dict[str, Any], Sequence[str]]] = {
-    "plain": ({"properties": [*DATED, TITLE]}, tuple(get_type_hints(Class))),
+    "plain": ({"vectorizer": "none", "properties": [*DATED, TITLE]}, tuple(get_type_hints(Class))),
+    "without a vector": ({}, ("vectorConfig", "vectorizer", "vectorIndexType", "moduleConfig")),
     "tuned": (
         {
             "description": "Tides",
@@ -194,14 +195,9 @@ def outcomes(exchange: Exchange, name: str) -> dict[str, Any]:
     return found
 
 
-def recording(version: str) -> Path:
-    return RECORDINGS / f"changed_settings-{version}.json.xz"
-
-
 def record(exchange: Exchange) -> None:
-    version = ".".join(exchange("GET", "/v1/meta")[1]["version"].split(".")[:2])
     recorded = {name: outcomes(exchange, name) for name in CLASSES}
-    recording(version).write_bytes(lzma.compress(json.dumps(recorded, indent=1).encode()))
+    RECORDING.write_bytes(lzma.compress(json.dumps(recorded, indent=1).encode()))
 
 
 if __name__ == "__main__":

@@ -90,7 +90,7 @@ def test_another_client_gets_a_warning_that_claims_no_right_result(client):
     store(client, memory, range(2), {0})
     query = client.query.get(memory.__collection__, ["n"]).with_where(SMALL).build()
 
-    with pytest.warns(ProductionWarning, match="^In production, Weaviate 1.39 can return expired objects"):
+    with pytest.warns(ProductionWarning, match="^In production, Weaviate 1.41 can return expired objects"):
         client.rest.graphql.post(body={"query": query})
 
 

@@ -40,7 +40,8 @@ def article(number, **more):
 @pytest.fixture
 def running():
     with serve() as server:
-        exchange_with(server.url)("POST", "/v1/schema", {"class": "Article", "properties": [prop("year", "int")]})
+        definition = {"class": "Article", "vectorizer": "none", "properties": [prop("year", "int")]}
+        exchange_with(server.url)("POST", "/v1/schema", definition)
         yield server
 
 
@@ -118,10 +119,10 @@ def test_an_object_that_cannot_be_stored_stops_no_other(running):
     assert ([each["index"] for each in errors], counted["singleResult"]["objectsCount"]) == ([0, 1, 3, 4], 1)
 
 
-@pytest.mark.parametrize(("vectorizer", "module"), [(None, "none"), (HashingVectorizer(), "text2vec-local")])
+@pytest.mark.parametrize(("vectorizer", "module"), [(None, None), (HashingVectorizer(), "text2vec-local")])
 def test_only_a_given_vectorizer_is_the_default_of_classes(vectorizer, module):
     with serve(vectorizer=vectorizer) as server:
-        assert exchange_with(server.url)("POST", "/v1/schema", {"class": "Article"})[1]["vectorizer"] == module
+        assert exchange_with(server.url)("POST", "/v1/schema", {"class": "Article"})[1].get("vectorizer") == module
 
 
 def test_a_class_in_a_file_keeps_its_text_analyzer(tmp_path):

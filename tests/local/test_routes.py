@@ -21,7 +21,9 @@ OPERATIONS = [
     for method in item
     if method != "parameters"
 ]
-UNSUPPORTED = re.compile("/(authz|cluster|export|mcp|namespaces|replication|search|tasks|users).*|/schema/.*/index.*")
+UNSUPPORTED = re.compile(
+    "/(aggregate|authz|cluster|experimental|export|mcp|namespaces|replication|search|tasks|users).*|/schema/.*/index.*"
+)
 
 
 @pytest.mark.parametrize(("method", "path"), OPERATIONS)
@@ -30,5 +32,5 @@ def test_every_operation_is_known(method: str, path: str, exchange: Exchange) ->
 
     assert status != 405
     assert "was not found" not in str(answer)
-    deletes_index = method == "DELETE" and path.endswith("/index/{indexName}")
+    deletes_index = method == "DELETE" and path.endswith(("/index/{indexName}", "/index"))
     assert ("local mode does not have" in str(answer)) == bool(UNSUPPORTED.fullmatch(path) and not deletes_index)

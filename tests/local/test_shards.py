@@ -35,7 +35,7 @@ def close(exchange: Exchange, shard: str, name: str = "A") -> None:
 def fill(exchange: Exchange, number_of_shards: int, number_of_objects: int) -> None:
     sharding = {"desiredCount": number_of_shards}
     properties = [prop("n", "int"), prop("t", "text"), prop("next", "A")]
-    definition = {"class": "A", "properties": properties, "shardingConfig": sharding}
+    definition = {"class": "A", "vectorizer": "none", "properties": properties, "shardingConfig": sharding}
     exchange("POST", "/v1/schema", definition)
     for number in range(number_of_objects):
         exchange("POST", "/v1/objects", {"class": "A", "id": uid(number + 1), "properties": {"n": number}})
@@ -98,6 +98,15 @@ def test_a_read_only_shard_is_one_failure_of_a_batch_delete(
     results = exchange("DELETE", "/v1/batch/objects", {"match": EVERYTHING, **options})[1]["results"]
 
     assert results == {"failed": failed, "limit": 10000, "matches": 2, "objects": objects, "successful": 0}
+    assert counts(exchange) == {closed: 2}
+
+
+def test_a_read_only_shard_without_a_match_does_not_fail_a_batch_delete(exchange: Exchange, closed: str) -> None:
+    match = {"class": "A", "where": {"path": ["n"], "operator": "Equal", "valueInt": 9}}
+
+    results = exchange("DELETE", "/v1/batch/objects", {"match": match})[1]["results"]
+
+    assert (results["failed"], results["objects"]) == (0, None)
     assert counts(exchange) == {closed: 2}
 
 

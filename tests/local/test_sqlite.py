@@ -33,7 +33,9 @@ def path(tmp_path: Path) -> str:
 
 def fill(transport: LocalTransport) -> None:
     exchange = exchange_with(transport)
-    exchange("POST", "/v1/schema", {"class": "A", "properties": [prop("t", "text"), prop("self", "A")]})
+    exchange(
+        "POST", "/v1/schema", {"class": "A", "vectorizer": "none", "properties": [prop("t", "text"), prop("self", "A")]}
+    )
     exchange(
         "POST",
         "/v1/schema",

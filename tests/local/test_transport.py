@@ -29,7 +29,7 @@ def test_responses_look_as_if_they_had_come_over_http() -> None:
         "content-length": str(len(response.content)),
         "x-weaviate-local-mode": "true",
     }
-    assert response.json()["version"] == "1.39.0"
+    assert response.json()["version"] == "1.41.3"
     assert transport.send(Request("GET", "/"), Deadline()).headers["location"] == "/v1"
 
 

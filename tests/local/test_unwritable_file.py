@@ -59,7 +59,7 @@ def full_disk() -> Iterator[None]:
 
 
 def fill(exchange: Exchange) -> None:
-    exchange("POST", "/v1/schema", {"class": "A", "properties": [prop("t", "text")]})
+    exchange("POST", "/v1/schema", {"class": "A", "vectorizer": "none", "properties": [prop("t", "text")]})
     exchange("POST", "/v1/schema", {"class": "M", "multiTenancyConfig": {"enabled": True}})
     exchange("POST", "/v1/schema/M/tenants", [{"name": "t1"}])
     exchange("POST", "/v1/aliases", {"alias": "Other", "class": "A"})

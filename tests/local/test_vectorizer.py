@@ -106,11 +106,12 @@ def test_classes_have_it_unless_they_say_otherwise(client: weaviate.Client) -> N
     client.schema.create_class({"class": "Named", "vectorizer": "text2vec-local"})
     client.data_object.create({"name": "cat"}, "Made")
 
-    assert {each["class"]: each["vectorizer"] for each in client.schema.get()["classes"]} == {
+    assert client.schema.get("Made")["vectorConfig"]["default"]["vectorizer"] == {"text2vec-local": {}}
+    assert {each["class"]: each.get("vectorizer") for each in client.schema.get()["classes"]} == {
         "Animal": "text2vec-local",
         "Bare": "none",
         "Named": "text2vec-local",
-        "Made": "text2vec-local",
+        "Made": None,
     }
     assert client.get_meta()["modules"] == {"text2vec-local": {"function": "Recorder"}}
     client.data_object.create({"name": "cat"}, "Bare", uid(1))

@@ -20,7 +20,7 @@ from weaviate.local.objects.object_handlers import show_given_vectors
 from weaviate.local.objects.preparation import check_id, class_of, create_tenants, log_vector_faults, prepare
 from weaviate.local.search.filters import Evaluation, parse_filter
 from weaviate.local.storage.collection import NoPartition
-from weaviate.local.storage.partition import CLOSED, READ_ONLY
+from weaviate.local.storage.partition import READ_ONLY
 from weaviate.local.vectorizer import add_vectors
 from weaviate.types import is_list, is_object
 
@@ -269,9 +269,10 @@ def delete_objects(server: ServerState, request: LocalRequest) -> LocalResponse:
     if not dry_run:
         for id in writable:
             server.store.remove(collection, request.tenant, id)
-    # The server shows each read-only shard as a failed object, whatever the filter finds:
-    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_delete.go#L34-L38
-    shards = [{"status": "DRYRUN"} if dry_run else _result(READ_ONLY)] * [*partition.shards.values()].count(CLOSED)
+    # The server shows each read-only shard that has matches as one failed object:
+    # https://github.com/weaviate/weaviate/blob/v1.41.3/adapters/repos/db/shard_write_batch_delete.go#L34-L40
+    closed = {partition.shard_of(id) for id in ids[:limit] if not partition.is_writable(id)}
+    shards = [{"status": "DRYRUN"} if dry_run else _result(READ_ONLY)] * len(closed)
     status = "DRYRUN" if dry_run else "SUCCESS"
     shown = [] if dry_run and output == "minimal" else shards
     if output == "verbose":

@@ -101,15 +101,15 @@ ROUTES = (
 
 UNSUPPORTED = {
     r"/replication/.*": "replication",
-    r"/users/.*": "users",
+    r"/users/.*|/experimental/(export|import)-db-users": "users",
     r"/authz/.*": "roles",
     r"/namespaces(/.*)?": "namespaces",
     r"/export/.*": "exports",
     r"/cluster/statistics": "cluster statistics",
     r"/tasks": "distributed tasks",
     r"/mcp": "the Model Context Protocol",
-    r"/search/.*": "searches by the REST API",
-    r"/schema/[^/]+/(indexes|vectors/.*|properties/[^/]+/index/.*)": "changes of indexes",
+    r"/(search|aggregate)/.*": "searches by the REST API",
+    r"/schema/[^/]+/(indexes|properties/[^/]+/index/.*)": "changes of indexes",
 }
 """Operations of a real server that local mode does not have."""
 

@@ -6,7 +6,7 @@ import re
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import DEFAULT_VECTOR
-from weaviate._core.definitions import MULTI_VECTORIZERS, omit, replication_factor
+from weaviate._core.definitions import MULTI_VECTORIZERS, UNNAMED, omit, replication_factor
 from weaviate._core.unusable_settings import ASYNC_RANGES
 from weaviate.local.exchange import Refusal, invalid
 from weaviate.local.expiry import ttl_settings
@@ -184,6 +184,7 @@ def _updated_vectors(old: Document, body: Mapping[str, Any], server: ServerState
     after: dict[str, Any] = mapping(body.get("vectorConfig"))
     if not before.keys() <= after.keys():
         check_unchanged("the names of vectors", sorted(before), sorted(after))
+    _check_own_files([*before, *([UNNAMED] if new else [])], sorted(after.keys() - before.keys()))
     if after:
         new["vectorConfig"] = {
             name: _updated_named_vector(name, before[name], mapping(config))
@@ -192,6 +193,22 @@ def _updated_vectors(old: Document, body: Mapping[str, Any], server: ServerState
             for name, config in after.items()
         }
     return new
+
+
+def _check_own_files(existing: list[str], added: list[str]) -> None:
+    """Raise `Refusal` if a server would keep an added vector in a file of another vector. It checks only updates."""
+    for position, name in enumerate(added):
+        for other in (*existing, *added[:position]):
+            if _files_of(name) & _files_of(other):
+                raise Refusal(f"vector '{name}' would share a file with '{other or DEFAULT_VECTOR}': rename it")
+
+
+def _files_of(vector: str) -> set[str]:
+    """Return the parts of a vector's file names that can be equal to those of another vector."""
+    if vector == UNNAMED:
+        return {"compressed"}
+    compressed = f"compressed_{vector}"
+    return {vector, f"{vector}_muvera_vectors", f"{vector}_mv_mappings", compressed, f"{compressed}_centroids"}
 
 
 def _updated_named_vector(name: str, old: Document, config: Mapping[str, Any]) -> Document:
@@ -286,7 +303,7 @@ def _updated_modules(old: Document, given: Any, server: ServerState) -> Document
     _check_module_settings(given)
     new = _modules(given)
     if not server.settings.production_schema:
-        for module in new.keys() - old.keys():
+        for module in new.keys() - old.keys() - {"none"}:
             check_module(module)
     replaced = tuple(kind for kind in ("generative-", "reranker-") if any(name.startswith(kind) for name in new))
     kept = {name: settings for name, settings in old.items() if not name.startswith(replaced)}

@@ -160,12 +160,17 @@ def _show_tokens(
 
 
 def list_shards(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """Handle GET /schema/{className}/shards: list the active shards with their statuses."""
+    """Handle GET /schema/{className}/shards: list the shards with their statuses, or only the one of a tenant."""
     collection = server.store.require(request.path["className"], 404)
+    statuses = {
+        shard: "UNAVAILABLE" if collection.tenants.get(tenant) == "COLD" else status
+        for tenant, partition in collection.partitions.items()
+        for shard, status in partition.shards.items()
+        if request.tenant in ("", shard)
+    }
     shards = [
         {"name": shard, "status": status, "per_node_status": {server.settings.node: status}, "vectorQueueSize": 0}
-        for partition in collection.active_partitions()
-        for shard, status in partition.shards.items()
+        for shard, status in statuses.items()
     ]
     return LocalResponse(200, shards)
 

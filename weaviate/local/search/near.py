@@ -120,11 +120,8 @@ def metric_of(collection: Collection, name: str) -> str:
 def has_certainty(collection: Collection, near: Near) -> bool:
     """Return True if a search has a certainty: it uses a single vector, with the cosine distance."""
     names = [name for name in near.targets or collection.searched_vectors if name in collection.vector_indexes]
-    return (
-        bool(collection.vector_indexes)
-        and len(near.targets) <= 1
-        and all(metric_of(collection, name) == "cosine" for name in names)
-    )
+    is_cosine = all(metric_of(collection, name) == "cosine" for name in names)
+    return bool(collection.vector_indexes) and len(near.targets) <= 1 and is_cosine
 
 
 def check_certainty(collection: Collection, near: Near) -> None:
