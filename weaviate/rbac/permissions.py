@@ -7,6 +7,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass, fields
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 
+from weaviate_rest.types import UNSET, Unset
+
 from weaviate._core.arguments import check_type, class_name_of, type_name
 from weaviate.connect.operations import require_server
 from weaviate.types import is_text
@@ -30,7 +32,15 @@ _KEYS = {
 """For each resource (the last word of an action): the server's keys that restrict it, and their `Permission` fields."""
 
 _FIXED = {"data": {"object": "*"}, "groups": {"groupType": "oidc"}}
-_SINCE = {"aliases": "1.32", "groups": "1.32.5", "mcp": "1.37.1", "namespaces": "1.38", "replicate": "1.31"}
+_SINCE = {
+    "aliases": "1.32",
+    "groups": "1.32.5",
+    "mcp": "1.37.1",
+    "namespaces": "1.38",
+    "read_backups": "1.39.10",
+    "replicate": "1.31",
+}
+"""The first server version that has an action, or all actions of a resource."""
 
 
 @dataclass(frozen=True, slots=True, repr=False)
@@ -205,9 +215,14 @@ class Permissions:
         return _allowed("mcp", actions)
 
     @staticmethod
-    def backups(class_name: ClassName) -> list[Permission]:
-        """Return the permission to create and restore backups of classes."""
-        return _allowed("backups", {"manage": True}, class_name=class_name_of(class_name))
+    def backups(class_name: ClassName, *, read: bool | Unset = UNSET) -> list[Permission]:
+        """Return the permission to create, restore, cancel and list backups of classes.
+
+        With `read=True`, it only allows listing backups and reading their status (server 1.39.10 and later).
+        `read=False` allows nothing, and raises an error.
+        """
+        actions = {"manage": True} if isinstance(read, Unset) else {"read": read}
+        return _allowed("backups", actions, class_name=class_name_of(class_name))
 
     @staticmethod
     def namespaces(namespace: str) -> list[Permission]:
@@ -271,8 +286,8 @@ def granted_bodies(permissions: Any, server_version: str) -> list[JsonObject]:
 
 def _body(permission: Permission, server_version: str) -> JsonObject:
     subject = _subject(permission.action)
-    if subject in _SINCE:
-        require_server(_SINCE[subject], f"the permission {permission.action}", server_version)
+    if first_version := _SINCE.get(permission.action, _SINCE.get(subject)):
+        require_server(first_version, f"the permission {permission.action}", server_version)
     named = {key: value for key, name in _KEYS.get(subject, {}).items() if (value := getattr(permission, name))}
     limits = _FIXED.get(subject, {}) | named | dict(permission.other)
     return {"action": permission.action, **({subject: limits} if limits else {})}

@@ -43,6 +43,10 @@ def version_of(client):
     return client.get_meta()["version"][:4]
 
 
+def has_read_backups(client):
+    return [*map(int, re.findall(r"\d+", client.get_meta()["version"]))] >= [1, 39, 10]
+
+
 def who_has(key, admin):
     try:
         return admin.with_options(headers={"Authorization": f"Bearer {key}"}).users.get_current()
@@ -88,6 +92,8 @@ def test_every_permission_reads_back_as_it_was_written(admin, name):
         permissions += Permissions.replication("Note", shard="one", **ALL)
     if version_of(admin) >= "1.38":
         permissions += Permissions.mcp(read=True) + Permissions.namespaces("*")
+    if has_read_backups(admin):
+        permissions += Permissions.backups("Report", read=True)
 
     admin.roles.create(name, permissions)
 
@@ -327,6 +333,36 @@ def test_a_failed_restore_by_a_key_for_one_class_replaces_users_and_roles(admin,
 
     assert who_has(old_key, admin).name == f"{name}-old"
     assert not admin.roles.exists(f"{name}-new")
+
+
+def test_a_key_that_reads_backups_sees_those_of_its_class_and_changes_none(admin, name):
+    notes, others = name.title(), f"Other{name}"
+    permissions = Permissions.backups(notes, read=True)
+    if not has_read_backups(admin):
+        with pytest.raises(ServerTooOldError, match=r"the permission read_backups needs Weaviate 1\.39\.10"):
+            admin.roles.create(name, permissions)
+        assert not admin.roles.exists(name)
+        return
+    for class_name in notes, others:
+        admin.schema.create_class({"class": class_name})
+        admin.backup.create(class_name.lower(), "filesystem", class_name, wait_for_completion=True)
+    admin.schema.delete_class(notes)
+    admin.schema.create_class({"class": f"{notes}New"})
+    monitor = user_with(permissions + Permissions.backups(f"{notes}New", read=True), admin, name)
+
+    assert [each.backup_id for each in monitor.backup.get_all("filesystem")] == [name]
+    assert monitor.backup.get_create_status(name, "filesystem")["status"] == "SUCCESS"
+    for forbidden in (
+        partial(monitor.backup.get_create_status, others.lower(), "filesystem"),
+        partial(monitor.backup.create, f"{name}-new", "filesystem", f"{notes}New"),
+        partial(monitor.backup.restore, name, "filesystem"),
+        partial(monitor.backup.cancel, name, "filesystem"),
+    ):
+        with pytest.raises(UnexpectedStatusCodeException, match="403"):
+            forbidden()
+    assert not admin.schema.exists(notes)
+    assert admin.roles.has_permissions(name, permissions)
+    assert not admin.roles.has_permissions(name, Permissions.backups(notes))
 
 
 def test_a_user_gets_and_loses_roles(admin, name):
