@@ -1,4 +1,4 @@
-"""Record the responses of a real server in `payloads/`: `python -m tests.codegen.rest.record_payloads 1.39`.
+"""Record the responses of a real server in `payloads/`: `python -m tests.codegen.rest.record_payloads 1.41`.
 
 It starts an empty server of that version, from the binary that the tests use. `scenario.py` has the requests. What a
 version does not know is left out, so that one scenario serves all.
@@ -24,6 +24,7 @@ from tests.support import servers
 SETTINGS = {
     "REPLICA_MOVEMENT_ENABLED": "true",
     "EXPORT_ENABLED": "true",
+    "RUNTIME_REINDEX_ENABLED": "true",
     "OBJECTS_TTL_DELETE_SCHEDULE": "0 0 * * *",
     "EXPERIMENTAL_REST_SEARCH_ENABLED": "true",
     "ENABLE_EXPERIMENTAL_ALTER_SCHEMA_DROP_VECTOR_INDEX_ENDPOINT": "true",
@@ -91,7 +92,7 @@ class Server:
         text = json.dumps(answer, ensure_ascii=False)
         if self.folder is not None:
             text = text.replace(self.folder, "/backups")
-        return json.loads(re.sub(r'"apikey": "[^"]*"', '"apikey": "made-by-the-server"', text))
+        return json.loads(re.sub(r'"(apikey|secureHash|userIdentifier)": "[^"]*"', r'"\1": "made-by-the-server"', text))
 
     def wait(self, operation_id, *path_values, until, query=None):
         """Ask until `until(body)` holds, keeping the first and the last answer."""

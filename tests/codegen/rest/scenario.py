@@ -277,6 +277,7 @@ def tenants(server) -> None:
         "schema.objects.create",
         body={
             "class": "Tenanted",
+            "vectorizer": "none",
             "multiTenancyConfig": {"enabled": True},
             "properties": [{"name": "name", "dataType": ["text"]}],
         },
@@ -340,7 +341,8 @@ def classifications(server) -> None:
         properties = [{"name": "name", "dataType": ["text"]}]
         if name == "Thing":
             properties.append({"name": "ofKind", "dataType": ["Kind"]})
-        server.call("schema.objects.create", body={"class": name, "properties": properties}, record=False)
+        definition = {"class": name, "vectorizer": "none", "properties": properties}
+        server.call("schema.objects.create", body=definition, record=False)
     server.call("objects.create", body={"class": "Kind", "id": OTHER, "properties": {"name": "k"}}, record=False)
     for index, known in enumerate((True, True, False)):
         properties = {"name": f"t{index}"} | ({"ofKind": [beacon("Kind", OTHER)]} if known else {})
@@ -401,6 +403,10 @@ def users(server) -> None:
     server.call("getUserInfo", "maria")
     server.call("getUserInfo", "nobody")
     server.call("rotateUserApiKey", "maria")
+    server.call("setUserExpiration", "maria", body={"expiresAt": "2999-01-01T00:00:00Z"})
+    server.call("setUserExpiration", "maria", body={"neverExpires": True})
+    _, exported = server.call("exportUsers")
+    server.call("importUsers", body=exported)
     server.call("deactivateUser", "maria", body={"revoke_key": True})
     server.call("activateUser", "maria")
 
@@ -457,6 +463,9 @@ def replication(server) -> None:
         server.call("listReplication")
         server.call("cancelReplication", started["id"])
     server.call("forceDeleteReplications", body={"dryRun": True})
+    server.call("createRebalancePlan", body={"sourceNodes": ["node1"], "targetNodes": ["node1"]})
+    for operation in "getRebalancePlan", "approveRebalancePlan", "stopRebalancePlan", "deleteRebalancePlan":
+        server.call(operation)
 
 
 def cluster(server) -> None:
@@ -480,6 +489,15 @@ def namespaces(server) -> None:
 
 def search(server) -> None:
     server.call("search.nearText", "Article", body={"query": ["zero"], "limit": 1})
+    author = {"linkOn": "byAuthor", "returnProperties": ["name"], "returnMetadata": ["id", "creationTime"]}
+    server.call("search.bm25", "Article", body={"query": "zero", "returnMetadata": ["score", "explainScore"]})
+    server.call("search.bm25", "Article", body={"query": "zero", "returnReferences": [author]})
+    server.call("search.bm25", "Nothing", body={"query": "zero"})
+    server.call("search.hybrid", "Article", body={"query": "zero", "vector": [0.1, 0.2, 0.3]})
+    server.call("search.nearVector", "Article", body={"vector": [0.1, 0.2, 0.3], "returnMetadata": ["distance"]})
+    server.call("search.nearObject", "Article", body={"id": ARTICLE})
+    server.call("aggregate", "Article", body={})
+    server.call("aggregate", "Article", body={"groupBy": "tags"})
 
 
 def deletions(server) -> None:

@@ -1,11 +1,13 @@
 """The pipeline against real servers: what they serve is what is kept, what they answer is read."""
 
 import importlib
+from typing import get_type_hints, is_typeddict
 
 import pytest
 from weaviate_codegen import cli
 from weaviate_codegen.output import read_tree
 from weaviate_codegen.rest.generate import generate
+from weaviate_rest import settings
 
 import weaviate
 from tests.codegen.rest import scenario
@@ -51,6 +53,23 @@ def test_a_package_made_from_a_server_plugs_into_the_client(weaviate_server, wea
         assert client.rest.meta.get().version == own.SPEC_VERSION
         with pytest.raises(weaviate.UnexpectedStatusCodeException):
             client.rest.schema.objects_get("PluggedIn")
+
+
+def undescribed(value, kind):
+    """Return the keys in a part of a class definition that its generated type lacks."""
+    types = get_type_hints(kind)
+    inner = [undescribed(item, types[key]) for key, item in value.items() if is_typeddict(types.get(key))]
+    return (value.keys() - types.keys()).union(*inner)
+
+
+@pytest.mark.parametrize("index", ["dynamic", "flat", "hfresh", "hnsw"])
+def test_the_open_settings_have_every_key_of_an_index_and_of_shards(server, index):
+    with weaviate.Client(server(SHIPPED, {"ASYNC_INDEXING": "true"}).url) as client:
+        stored = client.rest.schema.objects_create(body={"class": index.title(), "vectorIndexType": index}).to_dict()
+        client.schema.delete_class(index.title())
+
+    missing = undescribed(stored["vectorIndexConfig"], settings.VectorIndexConfig)
+    assert missing | undescribed(stored["shardingConfig"], settings.ShardingConfig) == set(), "edit open_settings.py"
 
 
 @pytest.mark.parametrize("version", VERSIONS)
