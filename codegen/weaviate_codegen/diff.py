@@ -10,8 +10,8 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate_codegen.errors import CodegenError
-from weaviate_codegen.graphql.document import enum_values, is_input, parent, with_unseen, with_values
-from weaviate_codegen.installed import newest_snapshot
+from weaviate_codegen.graphql.document import enum_values, is_input, parent, read_all, with_unseen, with_values
+from weaviate_codegen.installed import newest_snapshot, shipped_folder
 from weaviate_codegen.rest import openapi
 from weaviate_codegen.rest.openapi import operations, resolve
 from weaviate_codegen.source import is_url, read_json
@@ -65,6 +65,8 @@ def compare_with_installed(source: str, access: Access) -> tuple[str, bool]:
     """Compare a file or a server's REST API with the newest description of its kind that this package has."""
     kind, version, document = _load(source, access)
     _, known, installed = _load(str(newest_snapshot(_SNAPSHOTS[kind])), access)
+    if kind == _GRAPHQL:
+        installed = read_all(shipped_folder())[-1].facts  # a snapshot inherits what other modules and classes add
     changes = _changes(kind, installed, document)
     return _markdown(f"{kind}: {known} -> {version}", changes), any(change.breaks for change in changes)
 

@@ -63,6 +63,8 @@ def describe(url: str, access: Access, proto: Path | None) -> WholeApi:
         notes.append(f"Messages: the installed definitions. Servers before {installed[0].version} get no messages.")
     elif proto is None:
         notes.append(_WITHOUT_PROTO.format(installed=history[-1].version, version=version))
+        if history[-1].version.startswith(f"{queries.version}."):  # a patch may have more than its version's snapshot
+            queries = with_messages(queries, history[-1], folder)[0]
     else:
         given = _given_messages(proto, version, history[-1])
         notes += _notes_on(proto, given, history[-1], version)

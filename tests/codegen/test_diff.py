@@ -5,6 +5,7 @@ import json
 import pytest
 from weaviate_codegen import cli
 from weaviate_codegen.diff import Change, diff, diff_facts
+from weaviate_codegen.graphql.document import read_all
 from weaviate_codegen.installed import newest_snapshot
 from weaviate_codegen.rest.openapi import canonical
 
@@ -368,13 +369,24 @@ def test_a_removal_alone_gives_status_1(tmp_path, capsys):
     assert lines[2:] == ["## Breaking changes (1)", "", "- `GET /meta`: operation removed: `meta.get`"]
 
 
-@pytest.mark.parametrize(("api", "path", "status"), [("graphql", "Get.nearText", 0), ("messages", "Search", 1)])
+@pytest.mark.parametrize(
+    ("api", "path", "status"),
+    [("graphql", "Get.nearText", 0), ("graphql", "Get.autocut", 1), ("messages", "Search", 1)],
+)
 def test_what_only_modules_add_does_not_count_as_removed(api, path, status, tmp_path):
     document = json.loads(newest_snapshot(api).read_text(encoding="utf-8"))
+    if api == "graphql":
+        document["facts"] = read_all(SNAPSHOTS)[-1].facts  # the newest snapshot inherits what modules add
     del document["facts"][path]
     (tmp_path / "new.json").write_text(json.dumps(document), encoding="utf-8")
 
     assert command(tmp_path / "new.json") == status
+
+
+def test_what_only_an_older_snapshot_shows_does_not_count_as_added(capsys):
+    command(SNAPSHOTS / "graphql-1.39.json")
+
+    assert "added" not in capsys.readouterr().out
 
 
 @pytest.mark.parametrize("sources", [1, 2])

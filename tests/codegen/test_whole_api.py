@@ -4,6 +4,7 @@ import asyncio
 import importlib
 import io
 import pickle
+import runpy
 import zipfile
 from contextlib import redirect_stdout
 from pathlib import Path
@@ -11,9 +12,12 @@ from pathlib import Path
 import pytest
 import weaviate_rest
 from weaviate_codegen.cli import main
+from weaviate_codegen.installed import version_numbers
 
 import weaviate
+from tests.support.back_ends import NO_GRAPHQL
 from tests.support.newer_server import INSTALLED, SNAPSHOT, newer_server, protoc, write_proto
+from tests.support.servers import since
 from weaviate.exceptions import QueryTypeError, QueryValueError
 
 TITLE = {"path": ["title"], "operator": "Equal", "valueText": "Tides"}
@@ -108,6 +112,18 @@ def test_it_says_what_is_new(api):
         "the operation client.rest.search.acme25(), for GET /search/acme25",
         "Meta.motto: property added: string",
     } <= set(map(str.strip, api.report.splitlines()))
+
+
+@pytest.mark.parametrize("version", since("1.39"))
+def test_a_package_has_the_providers_of_its_patch_release(server, version, tmp_path):
+    running = server(version, NO_GRAPHQL)
+    with weaviate.Client(running.url) as client:
+        release = version_numbers(client.get_meta()["version"].partition("-")[0])
+
+    assert run(running.url, tmp_path / "api")[0] == 0
+
+    providers = runpy.run_path(tmp_path / "api" / "graphql" / "tables.py")["INPUTS"]["GenerateSingleResult"]
+    assert ("meta" in providers) == (release >= (1, 39, 3))
 
 
 @pytest.mark.parametrize("file", ["models/meta.py", "checked.pyi"])

@@ -91,7 +91,8 @@ def test_an_operation_is_what_the_document_says(rest_packages, name):
     required = {item["name"] for item in declared(facts) if item["in"] == "query" and item.get("required")}
     assert set(made.query) == required
     assert made.headers == {}
-    assert made.success == tuple(sorted(int(status) for status in facts["responses"] if status.startswith("2")))
+    declared_success = tuple(sorted(int(status) for status in facts["responses"] if status.startswith("2")))
+    assert made.success == (declared_success or (200, 201, 202, 204))
     body = facts.get("requestBody")
     assert (made.body is not None) == bool(body and body.get("required"))
 
