@@ -14,14 +14,11 @@ from tests.releases.recorded_programs import failures
 from tests.releases.releases import HERE, LAST
 
 PAGES = sorted(page.name for page in LAST.glob("pages/*.md"))
-RETAIN = """\
-If a new snapshot has removed it, add it to RETAINED in codegen/weaviate_codegen/repository.py, and run scripts/codegen.
-docs/development/changes.md has examples."""
 
 
-def assert_works(file, advice=ADVICE):
+def assert_works(file):
     found = failures(LAST, file, BREAKS)
-    assert not found, "\n".join([f"This worked in {LAST.name}/{file}, and does not any more:", *found, advice])
+    assert not found, "\n".join([f"This worked in {LAST.name}/{file}, and does not any more:", *found, ADVICE])
 
 
 @pytest.mark.tools
@@ -31,7 +28,7 @@ def test_every_name_is_still_there_and_takes_the_same_arguments():
 
 
 def test_every_rest_operation_model_and_field_is_still_there():
-    assert_works("rest.txt", RETAIN)
+    assert_works("rest.txt")
 
 
 @pytest.mark.parametrize("page", PAGES)
