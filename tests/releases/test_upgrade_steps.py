@@ -1,14 +1,18 @@
 """Programs of 0.23.0 after a step of the changelog. `steps.toml` also names the tests of steps in other folders."""
 
 import csv
+from importlib import import_module
 from pathlib import Path
 
+import httpx
 import openpyxl
 import pytest
+from weaviate_codegen.cli import main as codegen
 
 import weaviate
+from tests.codegen.rest.support import SNAPSHOTS, recorded
 from tests.support.definitions import ONE, prop, stored, typed
-from tests.support.stand_ins import URL, DisguisedLocalMode, ScriptedLocalMode, disguised
+from tests.support.stand_ins import URL, DisguisedLocalMode, ScriptedLocalMode, client_of, disguised
 from tests.support.tools import generated_module
 from weaviate.classes import differences
 from weaviate.cli.command_line import main
@@ -320,3 +324,15 @@ def test_the_options_of_files_are_imported_from_the_package_of_the_sources(clien
     client.batch.import_objects("towns.csv", "Place", **FileOptions(encoding="cp1252"))
 
     assert values(client, "Place") == [{"town": "Köln", "street": "Am Hof"}]
+
+
+def test_the_units_of_a_task_are_in_its_dict_and_in_a_package_of_the_older_server(tmp_path, monkeypatch):
+    (tasks,) = [each["body"] for each in recorded("1.39") if each["operation"] == "distributedTasks.get"]
+    units = tasks["drop-vector-index"][0]["units"]
+    assert codegen(["rest", f"--spec={SNAPSHOTS}/openapi-1.39.json", f"--out={tmp_path}/rest_with_units"]) == 0
+    monkeypatch.syspath_prepend(tmp_path)
+    built_in, _ = client_of(httpx.Response(200, json=tasks))
+    generated, _ = client_of(httpx.Response(200, json=tasks), rest=import_module("rest_with_units").RestApi)
+
+    assert built_in.rest.distributed_tasks.get()["drop-vector-index"][0].to_dict().get("units") == units
+    assert generated.rest.distributed_tasks.get()["drop-vector-index"][0].units[0].id == units[0]["id"]
