@@ -56,7 +56,7 @@ def read_with_fallback(
     try:
         return (yield from read(include=include))
     except UnexpectedStatusCodeException as error:
-        if not (include == "vector" and error.status_code == 400 and is_forbidden(str(error))):
+        if not (include == "vector" and is_forbidden(str(error))):  # the status is 403, or 400 before 1.40
             raise
         refusal = error
     for _ in range(RACES):  # another program may write the object between the two requests
