@@ -46,7 +46,7 @@ def _concept(concept: str) -> Flow[JsonObject]:
 def _why_missing(response: Response) -> str:
     if response.status_code != 404:
         return ""
-    return ", which the server does not have: enable the module on a server before 1.40, which removed /v1/modules"
+    return ", which needs that module, and a server with /v1/modules: Weaviate 1.38.16 and 1.39.6 removed these routes"
 
 
 def _operation(

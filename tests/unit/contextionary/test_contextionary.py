@@ -92,5 +92,5 @@ def test_new_servers_have_no_modules(call):
     client, _ = client_of(httpx.Response(404, json={"code": 404, "message": "path /v1/modules/x was not found"}))
     client._connection.server_version = "1.41.0"
 
-    with pytest.raises(UnexpectedStatusCodeException, match="before 1.40, .* Weaviate 1.41.0 does not have this endp"):
+    with pytest.raises(UnexpectedStatusCodeException, match=r"1.39.6 removed .* 1.41.0 does not have this endp"):
         getattr(client.contextionary, call[0])(*call[1:])
