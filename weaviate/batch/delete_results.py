@@ -42,6 +42,15 @@ def untried(answer: JsonObject) -> int:
     return count_of(answer, "matches") - count_of(answer, "successful") - count_of(answer, "failed")
 
 
+def is_capped(answer: JsonObject) -> bool:
+    """Return True if there may be more matches than a response says.
+
+    From 1.39.7 on, the server stops counting at its limit plus one:
+    https://github.com/weaviate/weaviate/blob/v1.41.3/adapters/repos/db/batch.go#L272-L282
+    """
+    return 0 < count_of(answer, "limit") == count_of(answer, "matches") - 1
+
+
 def _attempted(answer: JsonObject) -> int:
     """Return the number of matches that the server tried to delete in one request, which is at most its limit."""
     return min(count_of(answer, "matches"), count_of(answer, "limit") or count_of(answer, "matches"))
@@ -112,6 +121,8 @@ def joined(answers: list[JsonObject]) -> JsonObject:
     if limit := max(count_of(each, "limit") for each in answers):
         totals["limit"] = limit
         objects = objects[:limit]
+    if any(map(is_capped, answers)):  # the sum would look like an exact number
+        totals["matches"] = limit + 1
     totals["objects"] = [*objects, *filter(_is_shard_failure, entries)] or None
     return answers[-1] | {"results": section(answers[-1], "results") | totals}
 
