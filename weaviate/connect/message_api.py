@@ -10,7 +10,7 @@ from weaviate.connect.encoding import encode_json
 from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.connect.operations import message_call, object_or_none, unexpected_status
 from weaviate.connect.protobuf import decode
-from weaviate.connect.retry import TRANSIENT_STATUSES, is_shutdown
+from weaviate.connect.retry import TRANSIENT_STATUSES
 from weaviate.exceptions import ResponseCannotBeDecodedException, WeaviateConnectionError
 
 if TYPE_CHECKING:
@@ -170,10 +170,10 @@ def may_have_stored(response: Response) -> bool:
     """Return True if a batch message may have stored items although the response does not confirm it.
 
     The server validates a request as a whole before it writes, so a normal error means that nothing was stored. The
-    outcome is unknown after a server panic or shutdown, an unreadable reply, or a 5xx error from a proxy.
+    outcome is unknown after a server panic, an unreadable reply, or a 5xx error from a proxy.
     """
     if is_from_message_api(response) and (response.status_code != 200 or batch_errors(response) is not None):
-        return b"panic" in response.content or is_shutdown(response)
+        return b"panic" in response.content
     return response.status_code == 200 or response.status_code >= 500
 
 
