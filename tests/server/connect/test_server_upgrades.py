@@ -10,12 +10,14 @@ import pytest
 
 import weaviate
 from tests.support import servers
+from tests.support.back_ends import NO_GRAPHQL
 from tests.support.definitions import prop, uid
 from tests.support.expiring_classes import typed
 from tests.support.indexes import assert_searchable, drawn_vector
+from tests.support.servers import NEWEST
 from weaviate.exceptions import WeaviateBaseError
 
-STEPS = [("1.39", {}), ("1.39", {"DISABLE_GRAPHQL": "true"}), ("1.37", {})]
+STEPS = [("1.39", {}), ("1.39", NO_GRAPHQL), ("1.37", {}), ("1.39", {}), (NEWEST, {}), (NEWEST, NO_GRAPHQL)]
 ENTRY = {
     "class": "Entry",
     "vectorizer": "none",
