@@ -6,8 +6,10 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, TypeVar
 
 from weaviate._core.arguments import class_name_of
+from weaviate._server.catalog import resolve_if_visible
 from weaviate.connect import operations
 from weaviate.connect.operations import require_server, typed_or_none, typed_result
+from weaviate.exceptions import UnexpectedStatusCodeException
 
 if TYPE_CHECKING:
     from weaviate.connect.connection import Connection
@@ -47,11 +49,12 @@ class Aliases:
         self._run(typed_result(operations.aliases_create.build(body=body), f"Create alias {body['alias']}"))
 
     def get(self, alias: ClassName) -> Alias | None:
-        """Return an alias, or None if it does not exist."""
-        name = class_name_of(alias, "alias")
-        flow = typed_or_none(operations.aliases_get_alias.build(name), f"Get alias {name}")
-        found = self._run(flow)
-        return None if found is None else Alias(found.alias or name, found.class_ or "")
+        """Return an alias, or None if it does not exist.
+
+        If the API key may not read such an alias for all classes, it needs `read_collections` for the name to learn
+        that the alias is missing. An alias that it may not read then also counts as missing if its class is deleted.
+        """
+        return self._run(_find(class_name_of(alias, "alias")))
 
     def get_all(self, class_name: ClassName | None = None) -> list[Alias]:
         """Return all aliases, or only the aliases of `class_name`, ordered by name."""
@@ -77,3 +80,14 @@ class Aliases:
     def _run(self, flow: Flow[T]) -> T:
         require_server("1.32", "client.alias", self._connection.server_version)
         return self._connection.run(flow)
+
+
+def _find(name: str) -> Flow[Alias | None]:
+    try:
+        found = yield from typed_or_none(operations.aliases_get_alias.build(name), f"Get alias {name}")
+    except UnexpectedStatusCodeException as error:
+        # From 1.39.18, 1.40.8 and 1.41.1 on, the server answers for a missing alias as for a hidden one.
+        if error.status_code != 403 or (yield from resolve_if_visible(name)) != name:
+            raise
+        return None
+    return None if found is None else Alias(found.alias or name, found.class_ or "")

@@ -341,7 +341,7 @@ def forbidden(asked, key):
     if asked.path == "/aliases":
         return answer(200, {"aliases": []})
     if asked.path == f"/aliases/{ALIAS}":
-        return error(asked, 403, f"{_FORBIDDEN}read_aliases [[Domain: aliases, Collection: Note, Alias: Memo]]")
+        return error(asked, 403, f"{_FORBIDDEN}read_aliases [[Domain: aliases, Collection: *, Alias: Memo]]")
     if key == "own" and asked.kind == "POST /graphql":
         return error(asked, 403, f"due to GraphQL introspection, this role needs more: {_FORBIDDEN}read_collections")
     return None

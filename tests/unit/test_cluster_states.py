@@ -39,6 +39,7 @@ class Node(ClusterNode):
     """
 
     lists_lost_nodes = False
+    gets_probes = False
 
     def __init__(self, count=8, leader=None, factor=3, query_api="auto"):
         super().__init__(leader and leader.local, production_schema=True)
@@ -59,8 +60,7 @@ class Node(ClusterNode):
         if request.target.endswith("/BatchDelete") and "DELETE".startswith(self.refused):
             return answer(403, {"code": "permission_denied", "message": "rbac: forbidden action: no permission"})
         if line.startswith(self.refused):
-            more = "[[Domain: aliases, Collection: Note, Alias: Memo]]" * ("aliases" in line)
-            return answer(403, {"error": [{"message": f"rbac: forbidden action: no permission to do that {more}"}]})
+            return answer(403, {"error": [{"message": "rbac: forbidden action: no permission to do that"}]})
         if line.startswith("DELETE") and self.majority is not self.own:
             assert json.loads(request.content)["dryRun"]
         return super().script(request, send)
@@ -71,6 +71,8 @@ class Node(ClusterNode):
 
     def while_loading(self, request):
         """Answer as a starting node does, behind a load balancer that passes new objects to a ready one."""
+        if self.gets_probes and request.target.endswith("/ready"):
+            return answer(503)
         if request.method != "POST" and re.match("/v1/(objects|nodes/|schema/Memo)", request.target):
             return answer(404)
         if request.target == "/v1/graphql" or request.target.endswith("/Search"):
@@ -221,10 +223,11 @@ def test_new_rows_are_looked_up_in_bulk(factor, look_ups):
 @pytest.mark.parametrize("refused", [(), ("GET /v1/nodes", "GET /v1/aliases")])
 class TestAStartingNode:
     @pytest.fixture(params=["auto", "graphql"])
-    def node(self, request, refused):
+    def node(self, request, name, refused):
         node = Node(7, query_api=request.param)
         node.owner.alias.create("Memo", "Note")
         node.loading_until, node.refused = node.clock() + 20, refused
+        node.gets_probes = name == "Memo" and bool(refused)  # nothing else shows a hidden alias that the node lacks
         return node
 
     def test_makes_no_import_replace_what_it_should_skip(self, node, name):

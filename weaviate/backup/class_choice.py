@@ -13,6 +13,7 @@ https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/backup/scheduler.go
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from fnmatch import fnmatchcase
 from functools import partial
 from typing import TYPE_CHECKING, Any
@@ -23,11 +24,13 @@ from weaviate._core.marks import is_later_version, marked_alias, marks_of, split
 from weaviate._core.server_faults import BACKUP_OF_INACTIVE_TENANTS
 from weaviate._server.catalog import (
     FIRST_WITH_ALIASES,
+    hidden_alias_advice,
     is_hidden,
     read_aliases,
     read_classes,
     resolve,
     resolve_all,
+    resolve_if_visible,
     still_has,
 )
 from weaviate._server.schema_calls import list_tenants
@@ -346,6 +349,9 @@ def _send_with_stored_names(
         return response
     include = yield from stored_names(body["include"])
     if include == body["include"]:
+        for name in include:
+            if not _is_pattern(name) and name in response.text and (yield from resolve_if_visible(name)) is None:
+                return replace(response, note=hidden_alias_advice(name))
         return response
     # A pattern may have added the class of an alias already.
     return (yield build(body=body | {"include": list(dict.fromkeys(include))}))

@@ -81,7 +81,7 @@ def is_accepted(call):
     try:
         call()
     except UnexpectedStatusCodeException as error:
-        if error.status_code != 403:
+        if error.status_code != 403 and "is an alias" not in str(error):
             raise
         return False
     return True
@@ -131,4 +131,6 @@ def test_a_key_makes_the_calls_that_its_role_allows_and_no_others(admin, seed):
         accepted = accepted_actions(user, name, tenant, uuid)
 
         granted = granted_actions(grants, class_name, tenant)
+        if name != class_name and ("classes", "read") not in granted:  # a change needs the name of the class
+            granted -= {("tenants", "create"), ("tenants", "update")}
         assert accepted == {action: action in granted for action in accepted}, (name, tenant)

@@ -12,6 +12,7 @@ from tests.server.roles_guide import GUIDE, SETTINGS
 from tests.support.blocking_facade import blocking_client
 from tests.support.pages import blocks, provide_library, shown_output
 from tests.support.servers import NEWEST, since
+from weaviate._core.arguments import release_numbers
 from weaviate.exceptions import (
     BackupFailedException,
     ServerTooOldError,
@@ -264,7 +265,7 @@ def test_built_in_roles_have_their_permissions(admin):
         ("*", {"Article", "Articles", "OldArticle"}),
         ("Article", {"Article"}),
         ("Article*", {"Article", "Articles"}),
-        ("Article.*", {"Articles"}),
+        ("Article.+", {"Articles"}),
     ],
 )
 def test_the_patterns_of_the_guide_match_what_it_says(admin, name, pattern, matches):
@@ -278,6 +279,17 @@ def test_the_patterns_of_the_guide_match_what_it_says(admin, name, pattern, matc
     assert visible & classes == matches
 
 
+def test_a_dot_before_a_star_needs_a_character_only_on_older_servers(admin, name):
+    admin.schema.ensure({"classes": [{"class": "Article"}, {"class": "Articles"}]})
+    reader = user_with(Permissions.classes("Article.*", read=True), admin, name)
+    release = release_numbers(admin.get_meta()["version"])
+
+    visible = {item["class"] for item in reader.schema.get()["classes"]}
+
+    is_newer = release >= (1, 41, 1) or (1, 40, 9) <= release < (1, 41)
+    assert visible == ({"Article", "Articles"} if is_newer else {"Articles"})
+
+
 @pytest.mark.parametrize("admin", [NEWEST], indirect=True)
 def test_a_permission_can_name_the_group_of_the_guide_but_none_with_a_slash(admin, name):
     (group,) = re.findall(r'groups\.assign_roles\("(.+?)"', GUIDE.read_text("utf-8"))
@@ -288,21 +300,72 @@ def test_a_permission_can_name_the_group_of_the_guide_but_none_with_a_slash(admi
         admin.roles.add_permissions(name, Permissions.groups(f"/{group}", read=True))
 
 
-@pytest.mark.parametrize("admin", [NEWEST, f"{NEWEST}_asyncio"], indirect=True)
-def test_a_role_for_a_class_changes_it_through_its_alias(admin, name):
+def migrated_class(admin, name):
+    """Return the alias and the class that a migration leaves. The class has the tenant "anna"."""
     alias = name.title()
-    notes = f"{alias}_v2"
     admin.schema.create_class({"class": alias, "multiTenancyConfig": {"enabled": True}})
     admin.schema.add_class_tenants(alias, ["anna"])
     admin.data_object.create({"text": "Buy bread"}, alias, tenant="anna")
     admin.schema.apply({"class": alias, "vectorIndexType": "flat"})
-    permissions = [Permissions.tenants(notes, **ALL), Permissions.backups(notes)]
+    return alias, f"{alias}_v2"
+
+
+@pytest.mark.parametrize("admin", [NEWEST], indirect=True)
+@pytest.mark.parametrize("suffix", ["*", "_v2"])
+def test_a_key_that_can_not_resolve_an_alias_is_told_to_read_the_class(admin, name, suffix):
+    alias, notes = migrated_class(admin, name)
+    user = user_with([Permissions.tenants(alias + suffix, **ALL), Permissions.backups(alias + suffix)], admin, name)
+    calls = [
+        partial(user.schema.add_class_tenants, alias, ["ben"]),
+        partial(user.schema.update_class_tenants, alias, [weaviate.Tenant("ben", weaviate.TenantActivityStatus.COLD)]),
+        partial(user.schema.remove_class_tenants, alias, ["anna"]),
+        partial(user.backup.create, name, "filesystem", alias, wait_for_completion=True),
+    ]
+
+    for call in calls:
+        with pytest.raises(UnexpectedStatusCodeException, match=rf"If {alias} is an alias.* Permissions\.classes"):
+            call()
+    admin.roles.add_permissions(name, Permissions.classes(alias + suffix, read=True))
+    for call in calls:
+        call()
+
+    assert admin.schema.get_class_tenants(notes) == [weaviate.Tenant("ben", weaviate.TenantActivityStatus.COLD)]
+
+
+@pytest.mark.parametrize("admin", [NEWEST], indirect=True)
+def test_a_key_that_may_only_delete_classes_logs_that_an_alias_would_stay(admin, name, caplog):
+    alias, notes = migrated_class(admin, name)
+    user = user_with(Permissions.classes(f"{alias}*", delete=True), admin, name)
+
+    user.schema.delete_class(alias)
+
+    assert f"can't confirm that {alias} is deleted" in caplog.text
+    assert admin.schema.exists(notes)
+
+
+@pytest.mark.parametrize("admin", [NEWEST], indirect=True)
+def test_a_key_for_the_aliases_of_some_classes_tells_missing_aliases_from_hidden_ones(admin, name):
+    notes, others = f"{name.title()}Notes", f"Other{name}"
+    own = f"{name.title()}*"
+    for each in notes, others:
+        admin.schema.create_class({"class": each})
+    admin.alias.create(f"{notes}Own", notes)
+    admin.alias.create(f"{notes}Hidden", others)
+    permissions = [Permissions.aliases(own, class_name=own, read=True), Permissions.classes(own, read=True)]
+    user = user_with(permissions, admin, name)
+
+    assert [user.alias.exists(each) for each in (f"{notes}Own", f"{notes}Missing", notes)] == [True, False, False]
+    with pytest.raises(UnexpectedStatusCodeException, match="403"):
+        user.alias.exists(f"{notes}Hidden")
+
+
+@pytest.mark.parametrize("admin", [NEWEST, f"{NEWEST}_asyncio"], indirect=True)
+def test_a_role_for_a_class_changes_it_through_its_alias(admin, name):
+    alias, notes = migrated_class(admin, name)
+    permissions = [Permissions.tenants(notes, **ALL), Permissions.backups(notes), Permissions.classes(notes, **ALL)]
     user = user_with(permissions, admin, name)
 
     user.schema.add_class_tenants(alias, ["ben"])
-    with pytest.raises(UnexpectedStatusCodeException, match="403"):
-        user.schema.remove_class_tenants(alias, ["anna"])
-    admin.roles.add_permissions(name, Permissions.classes(notes, **ALL))
     user.schema.remove_class_tenants(alias, ["anna"])
     user.schema.property.create(alias, {"name": "words", "dataType": ["int"]})
     saved = user.backup.create(name, "filesystem", alias, wait_for_completion=True)
