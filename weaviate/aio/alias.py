@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import class_name_of
-from weaviate.alias import Alias, T
+from weaviate.alias import Alias, T, _find
 from weaviate.connect import operations
 from weaviate.connect.operations import require_server, typed_or_none, typed_result
 
@@ -30,11 +30,12 @@ class AsyncAliases:
         await self._run(typed_result(operations.aliases_create.build(body=body), f"Create alias {body['alias']}"))
 
     async def get(self, alias: ClassName) -> Alias | None:
-        """Return an alias, or None if it does not exist."""
-        name = class_name_of(alias, "alias")
-        flow = typed_or_none(operations.aliases_get_alias.build(name), f"Get alias {name}")
-        found = await self._run(flow)
-        return None if found is None else Alias(found.alias or name, found.class_ or "")
+        """Return an alias, or None if it does not exist.
+
+        If the API key may not read such an alias for all classes, it needs `read_collections` for the name to learn
+        that the alias is missing. An alias that it may not read then also counts as missing if its class is deleted.
+        """
+        return await self._run(_find(class_name_of(alias, "alias")))
 
     async def get_all(self, class_name: ClassName | None = None) -> list[Alias]:
         """Return all aliases, or only the aliases of `class_name`, ordered by name."""
