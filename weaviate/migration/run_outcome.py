@@ -96,7 +96,8 @@ class RunOutcome:
         elif old is None:
             changes.append("create the class")
         else:
-            changes += compare_class(WantedClass(new, {}), old, now.version).taking("call", "copy")
+            reached = WantedClass(new, {}, self._wanted[plan.name].drops)
+            changes += compare_class(reached, old, now.version).taking("call", "copy")
         if changes:
             yield f"These changes of {plan.name} took effect: {'; '.join(changes)}."
         ttl = TimeToLive.of(new or {})
