@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.definitions import measured_property
 from weaviate._core.objects import RANGES, date_nanoseconds
 from weaviate._core.uuids import uuid_spellings, uuid_text
+from weaviate.gql.where import METADATA
 from weaviate.search.fields import EnumName
 from weaviate.types import is_list, is_object
 
@@ -114,6 +115,19 @@ def has_any_value(name: str, data_type: str) -> JsonObject:
 def sort_key(name: str, order: str = "asc") -> JsonObject:
     """Return a key for the argument `sort`."""
     return {"path": [name], "order": EnumName(order)}
+
+
+def without_index(keys: Sequence[JsonObject]) -> list[JsonObject]:
+    """Return sort keys with the same order, for which the server compares the stored values of all matches.
+
+    The server may read the index of the first key, which lacks the objects without a value. So a nested path of that
+    property goes first. The server accepts it, but has no index and no value for it, so all objects tie.
+    https://github.com/weaviate/weaviate/blob/v1.41.3/entities/filters/sort_validator.go#L41-L84
+    """
+    name = property_of(keys[0])
+    if not is_name(name) or name in METADATA:
+        return [*keys]
+    return [sort_key(f"{name}.none", "desc" if is_descending(keys[0]) else "asc"), *keys]
 
 
 def replaced(where: Any, replacements: Sequence[tuple[JsonObject, JsonObject]]) -> Any:

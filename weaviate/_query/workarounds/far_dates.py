@@ -28,6 +28,7 @@ from weaviate._query.conditions import (
     required_filters,
     signed_conditions,
     sort_key,
+    without_index,
 )
 from weaviate._query.exact_texts import TextCondition
 from weaviate._query.look_ups import UUID, LookUps, NoAnswerError, uuids_of
@@ -100,8 +101,8 @@ class FarDates(Workaround):
                 replacements.append((clause, right))
         if replacements:
             request = request.changed(where=replaced(request.where, replacements))
-        if len(request.keys) == 1 and by_path.get((property_of(request.keys[0]) or "",), _StoredDates()).dates:
-            request = request.changed(sort=request.keys * 2)  # for the reason that `_find_dates` gives
+        if request.keys and by_path.get((property_of(request.keys[0]) or "",), _StoredDates()).dates:
+            request = request.changed(sort=without_index(request.keys))  # the index misplaces these dates
         if request.kind == "Write" and not all(each.is_complete for each in by_path.values()):
             request = replace(request, is_provisional=True)  # the caller asks again, with the uuids of one request
         return (yield from rows_of(request))
@@ -210,10 +211,9 @@ def _find_dates(server: LookUps, name: str, where: JsonObject, *, may_expire: bo
         stored.is_complete = len(rows) < limit
     elif has_more:
         for order in ("desc", "asc"):
-            key = sort_key(name, order)  # with two keys, the server compares the stored dates, and not their index
             is_new = has_more = True
             while is_new and has_more:
-                is_new, has_more = yield from add_page([key, key])
+                is_new, has_more = yield from add_page(without_index([sort_key(name, order)]))
     return stored
 
 

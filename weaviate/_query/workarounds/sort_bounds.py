@@ -1,8 +1,8 @@
 """Find the value at which a sorted page ends, so that the server sorts only the objects up to that value.
 
 For a sort by one number or date, the server reads the page from the index of the values. That is fast, but omits the
-objects without a value. With a second sort key, the server reads every match, which is correct but slow. A filter that
-ends just after the page makes the correct sort fast too.
+objects without a value. With the keys of `without_index`, the server reads every match, which is correct but slow. A
+filter that ends just after the page makes the correct sort fast too.
 https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/query_planner.go#L195-L210
 """
 
@@ -101,11 +101,12 @@ class IndexedProperty(NamedTuple):
             return condition(self.name, "IsNull", valueBoolean=False)
         return has_any_value(self.name, self.data_type) if self.has_range_index else None
 
-    def filtered(self, request: ClassRequest, more: JsonObject) -> ClassRequest:
-        """Return the request narrowed by the filter `more`, without changing whether expired objects are hidden."""
-        if request.where is None and (date := expiry_property(self.definition)):
-            request = request.selecting([date])  # `EXPIRED_OBJECTS` affects only queries with a filter
-        return request.changed(where=narrowed(request.where, more))
+
+def filtered(request: ClassRequest, more: JsonObject, definition: JsonObject) -> ClassRequest:
+    """Return the request narrowed by the filter `more`, without changing whether expired objects are hidden."""
+    if request.where is None and (date := expiry_property(definition)):
+        request = request.selecting([date])  # `EXPIRED_OBJECTS` affects only queries with a filter
+    return request.changed(where=narrowed(request.where, more))
 
 
 def bound_of_page(
@@ -164,5 +165,5 @@ def up_to_end_of_page(request: ClassRequest, sorted_by: IndexedProperty, server:
     if bound is None:
         return request
     if needs_nulls and with_value is not None:
-        return sorted_by.filtered(request, combined("Or", combined("Not", with_value), bound))
-    return sorted_by.filtered(request, read_whole(bound))
+        return filtered(request, combined("Or", combined("Not", with_value), bound), sorted_by.definition)
+    return filtered(request, read_whole(bound), sorted_by.definition)

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
 from weaviate._query.class_request import ADDITIONAL, merged_roots
-from weaviate._query.conditions import sort_key
+from weaviate._query.conditions import sort_key, without_index
 from weaviate._query.look_ups import LookUps, NoAnswerError
 from weaviate._query.page_selection import PageSelection, share_profile
 from weaviate._query.separate_searches import SeparateSearch, answer_apart
@@ -82,8 +82,8 @@ def _sorted_rows(search: SeparateSearch, ask: Ask) -> StageFlow[Rows]:
         return []
     share_profile(hits)
     by_uuid = {hit["id"]: hit for hit in hits}
-    # The last key gives ties a fixed order, and keeps the objects without a value: see `AscendingSort`.
     found = selection.objects_query.for_uuids(list(by_uuid), request.where)
-    page = found.changed(sort=[*request.keys, sort_key("_id")], offset=request.offset or None)
+    keys = without_index([*request.keys, sort_key("_id")])  # the last key gives ties a fixed order
+    page = found.changed(sort=keys, offset=request.offset or None)
     objects = yield from search.send(page, ask)
     return selection.joined([by_uuid[selection.uuid_of(row)] for row in objects], objects)

@@ -45,7 +45,7 @@ COMPARED: Mapping[str, Callable[[Any], Any]] = {
 
 
 def sort_keys(collection: Collection, wanted: Iterable[tuple[Sequence[str], str]]) -> list[SortKey]:
-    """Return the sort keys for (path, "asc" or "desc") pairs. Object properties have no order, and are skipped."""
+    """Return the sort keys for (path, "asc" or "desc") pairs. Objects and nested paths are skipped."""
     # The server does not reject an unknown order: "listing" in tests/local/recordings/objects.json
     return [
         SortKey(path[0], value, order == "desc", scan_for(collection.properties.get(path[0])))
@@ -55,17 +55,19 @@ def sort_keys(collection: Collection, wanted: Iterable[tuple[Sequence[str], str]
 
 
 def _key_of(collection: Collection, path: Sequence[str]) -> Callable[[StoredObject], Any] | None:
-    """Return the function that gives an object's sort value for `path`, or None for an object property."""
+    """Return the function that gives an object's sort value for `path`, or None if all objects tie."""
     if len(path) != 1:
         raise Refusal(f"the path to sort by must be one property, {excerpt(path)} was given")
     name = path[0]
     if name in METADATA:
         return METADATA[name]
-    definition = collection.require_property(name)
+    definition = collection.require_property(name.partition(".")[0])
     base = base_type_of(definition)
     if is_reference(definition) or base == "uuid":
         raise Refusal(f"can't sort by '{name}': its data type is {data_type_of(definition)}")
-    return None if base == "object" else _key_of_values(name, COMPARED.get(base, lambda value: value))
+    if base == "object" or "." in name:
+        return None
+    return _key_of_values(name, COMPARED.get(base, lambda value: value))
 
 
 def _key_of_values(name: str, compared: Callable[[Any], Any]) -> Callable[[StoredObject], Any]:
