@@ -1,5 +1,7 @@
 """Generative search and reranking, by GraphQL and by messages."""
 
+import re
+
 import pytest
 
 import weaviate
@@ -54,6 +56,24 @@ def test_reranking_sorts_the_page(query):
         ("The sea", [{"score": 0.5}]),
         ("Bread & salt", [{"score": 0}]),
     ]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "error"),
+    [
+        ('property: "title"', "needs a query"),
+        ('property: "title", query: " "', "needs a query"),
+        ('property: "tags", query: "sea"', r"has the type text\[\]"),
+        ('property: "year", query: "sea"', "has the type number"),
+        ('property: "missing", query: "sea"', "no property 'missing'"),
+    ],
+)
+def test_a_rerank_needs_a_query_and_a_text(served, arguments, error):
+    articles(served)
+
+    (found,) = served.query.raw(f"{{Get {{Article {{_additional {{rerank({arguments}) {{score}}}}}}}}}}")["errors"]
+
+    assert re.search(error, found["message"])
 
 
 def first_group(client, search, module):

@@ -119,6 +119,21 @@ def test_an_object_that_cannot_be_stored_stops_no_other(running):
     assert ([each["index"] for each in errors], counted["singleResult"]["objectsCount"]) == ([0, 1, 3, 4], 1)
 
 
+def test_a_delete_stops_counting_beyond_its_limit():
+    where = {"path": ["year"], "operator": "Equal", "valueInt": 1}
+    with serve(env={"QUERY_MAXIMUM_RESULTS": "2"}) as server:
+        exchange = exchange_with(server.url)
+        exchange("POST", "/v1/schema", {"class": "Article", "properties": [prop("year", "int")]})
+        exchange("POST", "/v1/batch/objects", {"objects": [{"class": "Article", "properties": {"year": 1}}] * 5})
+
+        by_rest = exchange(
+            "DELETE", "/v1/batch/objects", {"match": {"class": "Article", "where": where}, "dryRun": True}
+        )
+        by_message = call(server, "BatchDelete", {"collection": "Article", **year(valueInt=1)})
+
+    assert (by_rest[1]["results"]["matches"], by_message["matches"], by_message["successful"]) == (3, 3, 2)
+
+
 @pytest.mark.parametrize(("vectorizer", "module"), [(None, None), (HashingVectorizer(), "text2vec-local")])
 def test_only_a_given_vectorizer_is_the_default_of_classes(vectorizer, module):
     with serve(vectorizer=vectorizer) as server:

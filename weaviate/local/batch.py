@@ -17,7 +17,7 @@ from weaviate.local.json_values import mapping, objects
 from weaviate.local.objects import auto_schema
 from weaviate.local.objects.beacons import BeaconTarget, check_uri, classed, parse, parse_source
 from weaviate.local.objects.object_handlers import show_given_vectors
-from weaviate.local.objects.preparation import check_id, class_of, create_tenants, log_vector_faults, prepare
+from weaviate.local.objects.preparation import check_id, class_of, create_tenants, prepare
 from weaviate.local.search.filters import Evaluation, parse_filter
 from weaviate.local.storage.collection import NoPartition
 from weaviate.local.storage.partition import READ_ONLY
@@ -117,7 +117,6 @@ def _prepare_item(server: ServerState, body: Body) -> BatchEntry:
         item.draft = prepare(server, body)
         partition = item.draft.collection.partitions.get(body.get("tenant") or "")
         if partition is not None and (previous := partition.objects.get(item.id.lower())):
-            log_vector_faults(item.draft, previous)
             item.draft.keep_vectors(partition, previous)
     except Refusal as refusal:
         item.error = refusal.message
