@@ -35,6 +35,27 @@ def test_a_class_that_declares_the_vector_of_auto_schema_needs_no_change():
     assert not client.schema.diff(declared)
 
 
+def test_a_class_that_is_created_before_its_first_object_can_be_explored():
+    client = weaviate.Client(":memory:")
+    declared = {"class": "Article", "vectorizer": "none", "properties": [prop("title", "text")]}
+    client.schema.ensure(declared)
+    client.data_object.create({"title": "Tides"}, "Article", ONE, vector=[1, 0])
+
+    found = client.query.raw("{Explore(nearVector: {vector: [1, 0]}) {beacon}}")
+
+    assert found["data"]["Explore"] == [{"beacon": f"weaviate://localhost/Article/{ONE}"}]
+    assert not client.schema.diff(declared)
+
+
+def test_another_client_gets_a_vector_by_naming_the_vectorizer_none(exchange):
+    exchange("POST", "/v1/schema", {"class": "Bare"})
+    exchange("POST", "/v1/schema", {"class": "Own", "vectorizer": "none"})
+
+    statuses = [exchange("POST", "/v1/objects", {"class": name, "vector": [1, 0]})[0] for name in ("Bare", "Own")]
+
+    assert statuses == [422, 200]
+
+
 @pytest.mark.parametrize("vectorizer", [None, HashingVectorizer()])
 def test_a_class_with_an_empty_vector_config_takes_no_vector(vectorizer):
     client = weaviate.Client(":memory:", vectorizer=vectorizer)

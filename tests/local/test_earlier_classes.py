@@ -57,9 +57,8 @@ def test_a_class_is_written_searched_and_exported(client, name):
     client.data_object.create({"title": "Waves"}, name, NEW, vector={"default": [0, 1]} if name in NAMED else [0, 1])
     client.data_object.update({"title": "Ebb"}, name, OLD)
 
-    client.data_object.export(name, to="exported.jsonl")
+    rows = client.data_object.export(name, vectors=True).to_dicts()
 
-    rows = [json.loads(line) for line in Path("exported.jsonl").read_text().splitlines()]
     column = "vectors.default" if name in NAMED else "vector"
     assert [(row["title"], row[column]) for row in rows] == [("Ebb", [1, 0]), ("Waves", [0, 1])]
     assert titles_near(client, name, [0.1, 1]) == ["Waves", "Ebb"]
