@@ -1,7 +1,5 @@
 """Queries, counts and jobs with a geo filter reach every match or say why not, whatever the geo index has missed."""
 
-from contextlib import nullcontext
-
 import pytest
 
 import weaviate
@@ -92,11 +90,11 @@ TOO_LARGE_TO_READ = {"QUERY_MAXIMUM_RESULTS": "1000", "QUERY_HYBRID_MAXIMUM_RESU
 
 
 @pytest.mark.parametrize("shards", [1, 3])
-def test_a_small_area_of_a_large_class_warns_only_where_deletions_break_the_index(shops, shards, version):
+def test_a_small_area_of_a_large_class_warns_that_deletions_can_break_the_index(shops, shards):
     client = shops(TOO_LARGE_TO_READ, shardingConfig={"desiredCount": shards})
     client.batch.delete_objects(NAME, below(2))
 
-    with pytest.warns(UserWarning, match="can't check all 1,199 objects") if version == "1.39" else nullcontext():
+    with pytest.warns(UserWarning, match="can't check all 1,199 objects"):
         reached = count(client, area(20)), client.batch.delete_objects(NAME, area(20))["results"]["successful"]
 
     assert reached == (19, 19)

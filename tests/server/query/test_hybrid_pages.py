@@ -8,7 +8,9 @@ import pytest
 import weaviate
 from tests.support import definitions
 from tests.support.definitions import prop, uid
-from tests.support.servers import NEWEST
+from tests.support.servers import NEWEST, since
+from weaviate._core.arguments import release_numbers
+from weaviate._core.server_faults import has_change
 from weaviate.exceptions import QueryValueError
 
 pytestmark = pytest.mark.not_for("file", "reopened", "http", "http_without_graphql", reason="the same as other forms")
@@ -37,6 +39,11 @@ def name(client, make_class):
             values = texts | {"status": "closed" if n % 4 == 0 else "open", "team": n % 3, "n": n}
             batch.add_data_object(values, name, uid(n * 97 % OBJECTS), [draw.gauss(0, 1) for _ in range(4)], "anna")
     return name
+
+
+def ranks_up_to_the_page(client):
+    """Return True if both parts of a hybrid search reach the end of its page, and a page beyond the maximum fails."""
+    return has_change(release_numbers(client.get_meta()["version"]), ((1, 38, 23), (1, 39, 14), (1, 40, 3)))
 
 
 def rows(query):
@@ -85,7 +92,8 @@ def test_without_a_depth_deep_pages_are_full_and_the_total_is_cut_with_a_warning
     with pytest.warns(UserWarning, match="only the best 100 results"):  # the limit hides the sum of the counts
         rows(count.copy().with_group_by_filter(["team"]).with_limit(1))
 
-    assert len(rows(plain.with_offset(90))) == (20 if back_end.version == "1.24" else 10)
+    is_full = back_end.version == "1.24" or (not back_end.is_local and ranks_up_to_the_page(client))
+    assert len(rows(plain.with_offset(90))) == (20 if is_full else 10)
     assert total == [{"meta": {"count": 100}}]
 
 
@@ -179,16 +187,19 @@ def test_a_page_and_the_total_have_objects_whose_uuids_were_written_in_other_spe
     assert rows(client.query.aggregate(name).with_hybrid(**search).with_meta_count()) == [{"meta": {"count": 3}}]
 
 
-@pytest.mark.starts_server(NEWEST)
-def test_keywords_that_stop_at_a_lowered_maximum_warn_on_the_last_page(server):
-    with weaviate.Client(server(NEWEST, env={"QUERY_MAXIMUM_RESULTS": "110"}).url) as client:
+@pytest.mark.parametrize("version", since("1.39", usually=["1.39", NEWEST]))
+def test_keywords_that_stop_at_a_lowered_maximum_fail_or_warn_on_the_last_page(server, version):
+    with weaviate.Client(server(version, env={"QUERY_MAXIMUM_RESULTS": "110"}).url) as client:
         client.batch.import_objects([{"subject": "printer" if n else "desk"} for n in range(120)], "Ticket")
         tickets = client.query.get("Ticket", ["subject"]).with_limit(100)
         search = tickets.copy().with_hybrid("printer", alpha=0, depth=1000)
 
-        search.do()
-        with pytest.warns(UserWarning, match="returned only 110 results"):
-            search.with_offset(100).do()
+        first_page = search.do()
+        if ranks_up_to_the_page(client):
+            assert "query maximum results exceeded" in str(first_page["errors"])
+        else:
+            with pytest.warns(UserWarning, match="returned only 110 results"):
+                search.with_offset(100).do()
         assert "query maximum results exceeded" in str(tickets.with_bm25("printer", depth=1000).do()["errors"])
 
 

@@ -8,6 +8,7 @@ import sys
 import time
 import warnings
 from contextlib import nullcontext
+from random import Random
 from uuid import uuid4
 
 import httpx
@@ -57,9 +58,10 @@ def check(client, back_end):
         """Check the result of a request that reaches the server as it is."""
         with warnings.catch_warnings(record=True, action="always") as caught:
             result = ask()
-        is_wrong = not back_end.is_local and fault.is_in(release_numbers(client.get_meta()["version"]))
-        assert (result != right) == is_wrong, result
-        assert any(each.category is ProductionWarning for each in caught) == (back_end.is_local and is_noted)
+        has_fault = fault.is_in(release_numbers(client.get_meta()["version"]))
+        has_warned = any(each.category is ProductionWarning for each in caught)
+        assert (result != right) == (has_fault and not back_end.is_local), result
+        assert has_warned == (has_fault and back_end.is_local and is_noted)
 
     return check
 
@@ -1002,7 +1004,6 @@ def test_a_first_index_in_place(server, version):
 
 
 @pytest.mark.since("1.37")
-@pytest.mark.not_for("memory", "http", reason="local mode follows 1.39, which counts nothing in an area")
 def test_a_geo_count_after_a_batch_delete(client, name):
     client.batch.delete_objects(name, ALL | {"valueInt": 3})
     query = client.with_options(repairs=False).query.aggregate(name).with_where(HERE)
@@ -1039,6 +1040,44 @@ def test_a_geo_filter_after_a_shard_was_loaded_again(client, make_class, check):
     query = client.query.get(name, ["n"]).with_where(HERE).with_tenant("anna")
 
     check(faults.GEO_AFTER_LOAD, lambda: sorted(numbers(query.do())), right=[1, 2], is_noted=False)
+
+
+@pytest.mark.since("1.36")
+@pytest.mark.not_for("memory", "http", reason="it has no geo index that could lose objects")
+def test_a_geo_filter_after_most_objects_were_deleted_and_the_shard_was_loaded_again(client, make_class, check):
+    name = make_class(prop("n", "int"), prop("place", "geoCoordinates"), multiTenancyConfig={"enabled": True})
+    client.schema.add_class_tenants(name, ["anna"])
+    draw = Random(0).random
+    places = ({"latitude": 52 + draw() / 10**4, "longitude": 4 + draw() / 10**4} for _ in range(300))
+    client.batch.import_objects([{"n": n, "place": place} for n, place in enumerate(places)], name, tenant="anna")
+    client.batch.delete_objects(name, ALL | {"valueInt": 30}, tenant="anna")
+    reload_tenant(client, name, "anna")
+    anna = client.with_options(tenant="anna")
+
+    check(faults.GEO_AFTER_DELETES, lambda: matches(anna, name, HERE), right=[*range(30)])
+    assert numbers(anna.query.aggregate(name).with_where(HERE).with_meta_count().do()) == [30]
+
+
+def test_a_range_of_dates_on_a_text(client, make_class):
+    """Local mode has this fault too."""
+    name = make_class(prop("n", "int"), prop("day", "text"))
+    client.data_object.create({"n": 1, "day": "2020-12-31T00:00:00Z"}, name)
+    later = {"path": ["day"], "operator": "GreaterThan", "valueText": "2024-01-01T00:00:00Z"}
+    has_fault = faults.DATES_AS_TEXTS.is_in(release_numbers(client.get_meta()["version"]))
+
+    assert matches(client, name, later) == ([1] if has_fault else [])
+
+
+@pytest.mark.since("1.30")
+@pytest.mark.not_for("memory", "http", WITHOUT_GRAPHQL, reason="only GraphQL of a server has this fault")
+def test_groups_of_a_keyword_search_by_a_large_integer(connect, make_class):
+    client = connect(additional_config=weaviate.Config(query_api="graphql"))
+    name = make_class(prop("title", "text"), prop("size", "int"))
+    client.data_object.create({"title": "sea", "size": 2**40}, name)
+    query = client.query.get(name, ["title"]).with_bm25("sea").with_group_by(["size"], 2, 2)
+
+    with pytest.warns(UserWarning, match="these results have no group"):
+        assert rows_in(query.with_additional("group { count }").do()) == []
 
 
 @pytest.mark.since("1.34")  # 1.33 has Not too, but its negated counts only get the warning of COUNT_BY_UUIDS

@@ -5,6 +5,7 @@ import json
 import pytest
 
 from tests.support.definitions import stored, typed
+from tests.support.server_versions import VersionStandIn
 from tests.support.stand_ins import DisguisedLocalMode, answer, disguised
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.util import generate_uuid5
@@ -23,7 +24,7 @@ class Proxy(DisguisedLocalMode):
         if self.most_bytes and len(request.content or b"") > self.most_bytes:
             self.refused += 1
             return self.refusal
-        return super().script(request, send)
+        return disguised(VersionStandIn("1.39.0").answer(request, send))  # it gets uuids in place of an area
 
 
 def depots(proxy, **settings):

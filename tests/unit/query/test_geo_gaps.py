@@ -8,6 +8,7 @@ import pytest
 import weaviate
 from tests.support.definitions import prop, rows, stored, uid
 from tests.support.filtered_writes import all_of, negated, where
+from tests.support.server_versions import VersionStandIn
 from tests.support.stand_ins import URL, DisguisedLocalMode, ScriptedLocalMode, answer
 
 NUMBERS = range(1, 11)
@@ -20,7 +21,7 @@ def client_that_misses(*numbers):
     missed = set(map(uid, numbers))
 
     def leave_out(request, send):
-        response = send(request)
+        response = VersionStandIn("1.39.0").answer(request, send)  # which gets uuids in place of the area
         if b"{Get{" not in (request.content or b"") or b"WithinGeoRange" not in request.content:
             return response
         rows = [row for row in response.json()["data"]["Get"]["Shop"] if row["_additional"]["id"] not in missed]
@@ -53,7 +54,6 @@ each_call = pytest.mark.parametrize("call", [count, iterate, delete])
 
 @pytest.fixture
 def _large_class(monkeypatch):
-    monkeypatch.setattr("weaviate._query.workarounds.geo_gaps.FEW", 3)
     monkeypatch.setattr("weaviate._query.workarounds.geo_gaps.MOST_RESULTS", 8)
 
 
@@ -79,12 +79,6 @@ def test_an_index_that_reaches_beyond_the_area_warns_once_that_it_may_have_lost_
 def test_a_call_warns_if_it_may_miss_a_match_of_a_large_class(call, missed):
     with pytest.warns(UserWarning, match="some may be missing"):
         call(client_that_misses(*missed))
-
-
-def test_a_count_reads_the_whole_class_if_its_sample_shows_a_gap(monkeypatch):
-    monkeypatch.setattr("weaviate._query.workarounds.geo_gaps.FEW", 3)
-
-    assert count(client_that_misses(2, 5)) == 5
 
 
 class OpeningShop(DisguisedLocalMode):
