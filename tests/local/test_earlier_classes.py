@@ -59,8 +59,8 @@ def test_a_class_is_written_searched_and_exported(client, name):
 
     rows = client.data_object.export(name, vectors=True).to_dicts()
 
-    column = "vectors.default" if name in NAMED else "vector"
-    assert [(row["title"], row[column]) for row in rows] == [("Ebb", [1, 0]), ("Waves", [0, 1])]
+    assert [row["properties"]["title"] for row in rows] == ["Ebb", "Waves"]
+    assert [row["vectors"]["default"] if name in NAMED else row["vector"] for row in rows] == [[1, 0], [0, 1]]
     assert titles_near(client, name, [0.1, 1]) == ["Waves", "Ebb"]
 
 
