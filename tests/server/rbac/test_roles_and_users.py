@@ -398,6 +398,7 @@ def test_a_failed_restore_by_a_key_for_one_class_replaces_users_and_roles(admin,
     assert not admin.roles.exists(f"{name}-new")
 
 
+@pytest.mark.parametrize("admin", [*since("1.30", usually=["1.39", NEWEST]), f"{NEWEST}_asyncio"], indirect=True)
 def test_a_key_that_reads_backups_sees_those_of_its_class_and_changes_none(admin, name):
     notes, others = name.title(), f"Other{name}"
     permissions = Permissions.backups(notes, read=True)
