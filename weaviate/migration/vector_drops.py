@@ -80,8 +80,8 @@ def _orphaned_modules(stored: JsonObject, planned: JsonObject) -> set[str]:
 def describe_drop(vectors: Collection[str]) -> str:
     """Return what other programs notice of a drop in place."""
     return (
-        f"Searches and writes with {' or '.join(map(vector_title, vectors))} fail at once. The server then takes half "
-        "a minute or more to remove the values, and the run waits for that."
+        f"Searches and writes with {' or '.join(map(vector_title, vectors))} fail at once. The values are discarded, "
+        "and only a backup keeps them. A server takes half a minute or more to remove them, and the run waits for that."
     )
 
 
