@@ -5,8 +5,8 @@ The server has two reports, and neither is enough:
 * The status of the nodes needs the permission read_nodes. It has each replica, with the length of its queue. But a
   shard that is not loaded is LAZY_LOADING there, with a length of 0 whatever its queue holds:
   https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/nodes.go#L293-L307
-* The list of a class's shards needs read_tenants, and loads them. It has the status of one replica, or from 1.40 on of
-  each. Its `vectorQueueSize` is always 0 from 1.25 on:
+* The list of a class's shards needs read_tenants, and before 1.39.8 loads them. It has the status of one replica, or
+  from 1.40 on of each. Its `vectorQueueSize` is always 0 from 1.25 to 1.39.7:
   https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/executor.go#L375
 """
 
@@ -74,6 +74,10 @@ class VectorQueues:
             return not waiting_in(replicas)
         for tenant in self._tenants:
             replicas = listed_replicas((yield from list_shards(self._name, tenant)))
+            if shards := _not_loaded(replicas) - self._unloadable:
+                yield from concurrently([self._load_all_replicas(shard) for shard in sorted(shards)], _LOADS_AT_ONCE)
+                replicas = listed_replicas((yield from list_shards(self._name, tenant)))
+                self._unloadable |= _not_loaded(replicas)
             if lost := [each.shard for each in replicas if each.status == _UNAVAILABLE]:
                 raise WeaviateConnectionError(
                     f"the shard {lost[0]} does not answer, so it is not known if it has indexed class {self._name}"
@@ -107,6 +111,8 @@ class VectorQueues:
         Shards that are not loaded are loaded first. Waiting would not do, because an empty one may never be loaded.
         """
         replicas = yield from self._read(needs_all_nodes=needs_all_nodes)
+        if replicas is None:
+            return None
         for load in (self._load_one_replica, self._load_all_replicas):
             if shards := _not_loaded(replicas) - self._unloadable:
                 yield from concurrently([load(shard) for shard in sorted(shards)], _LOADS_AT_ONCE)
@@ -134,7 +140,7 @@ class VectorQueues:
         return [each for each in replicas if None in self._tenants or each.shard in self._tenants]
 
     def _load_one_replica(self, shard: str) -> Flow[None]:
-        """Ask for the status of a shard, which needs read_tenants. The next read shows whether that has worked."""
+        """Ask for the status of a shard, which needs read_tenants, and loads the shard before 1.39.8."""
         # `tenant` also selects a shard of a class without tenants. Without it, an inactive tenant fails the request.
         yield operations.schema_objects_shards_get.build(self._name, tenant=shard)
 
