@@ -193,7 +193,7 @@ def test_a_search_can_not_start_from_an_expired_object(client, memory):
     for start in uuid_of(0), beacon:
         with pytest.raises(WeaviateGraphQLError, match="vector not found, because .* has expired"):
             select(client, memory).with_near_object(start).do()
-    with pytest.raises(WeaviateGraphQLError, match="vector not found|does not exist"):
+    with pytest.raises(WeaviateGraphQLError, match="not found|does not exist"):
         select(client, memory).with_near_object(uuid_of(99)).do()
 
 

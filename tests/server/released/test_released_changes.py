@@ -146,10 +146,11 @@ def count_notes(client):
     return answer["data"]["Aggregate"]["Note"][0]["meta"]["count"]
 
 
-def test_a_dry_run_stops_counting_at_the_limit_and_a_query_does_not(client_of_many_notes):
-    preview = client_of_many_notes.batch.delete_objects("Note", ALL_NOTES, dry_run=True)
+@pytest.mark.parametrize(("repairs", "matches"), [(True, MATCHES), (False, LIMIT + 1)])
+def test_a_dry_run_stops_counting_at_the_limit_only_without_repairs(client_of_many_notes, repairs, matches):
+    batch = client_of_many_notes.with_options(repairs=repairs).batch
 
-    assert preview["results"]["matches"] == LIMIT + 1
+    assert batch.delete_objects("Note", ALL_NOTES, dry_run=True, exact=False)["results"]["matches"] == matches
     assert count_notes(client_of_many_notes) == MATCHES
 
 

@@ -24,7 +24,7 @@ def test_an_integer_beyond_32_bits_is_returned(client, make_class):
 
 
 def test_imports_queries_counts_and_deletes_work(client, make_class):
-    name = make_class(prop("number", "int"))
+    name = make_class(prop("number", "int"), vectorizer="none")
 
     client.batch.import_objects([{"number": number, "vector": [1, number]} for number in range(30)], name)
 
