@@ -333,7 +333,7 @@ def test_a_geo_filter_after_deletions(client, name, back_end):
 
 
 @pytest.mark.only(NEWEST)
-@pytest.mark.not_for(WITHOUT_GRAPHQL, reason="it takes a second")
+@pytest.mark.not_for("memory", "http", WITHOUT_GRAPHQL, reason="it takes a second")
 def test_a_geo_filter_with_many_matches(weaviate_url):
     with weaviate.Client(weaviate_url) as client:
         client.schema.create_class({"class": "ManyPlaces", "properties": [prop("place", "geoCoordinates")]})
@@ -1048,14 +1048,15 @@ def test_a_geo_filter_after_most_objects_were_deleted_and_the_shard_was_loaded_a
     name = make_class(prop("n", "int"), prop("place", "geoCoordinates"), multiTenancyConfig={"enabled": True})
     client.schema.add_class_tenants(name, ["anna"])
     draw = Random(0).random
-    places = ({"latitude": 52 + draw() / 10**4, "longitude": 4 + draw() / 10**4} for _ in range(300))
+    places = ({"latitude": 52 + draw(), "longitude": 4 + draw()} for _ in range(300))
+    wide = HERE | {"valueGeoRange": {"geoCoordinates": PLACE, "distance": {"max": 500_000}}}
     client.batch.import_objects([{"n": n, "place": place} for n, place in enumerate(places)], name, tenant="anna")
-    client.batch.delete_objects(name, ALL | {"valueInt": 30}, tenant="anna")
+    client.batch.delete_objects(name, ALL | {"operator": "LessThan", "valueInt": 270}, tenant="anna")
     reload_tenant(client, name, "anna")
     anna = client.with_options(tenant="anna")
 
-    check(faults.GEO_AFTER_DELETES, lambda: matches(anna, name, HERE), right=[*range(30)])
-    assert numbers(anna.query.aggregate(name).with_where(HERE).with_meta_count().do()) == [30]
+    check(faults.GEO_AFTER_DELETES, lambda: matches(anna, name, wide), right=[*range(270, 300)])
+    assert numbers(anna.query.aggregate(name).with_where(wide).with_meta_count().do()) == [30]
 
 
 def test_a_range_of_dates_on_a_text(client, make_class):
@@ -1070,11 +1071,11 @@ def test_a_range_of_dates_on_a_text(client, make_class):
 
 @pytest.mark.since("1.30")
 @pytest.mark.not_for("memory", "http", WITHOUT_GRAPHQL, reason="only GraphQL of a server has this fault")
-def test_groups_of_a_keyword_search_by_a_large_integer(connect, make_class):
+def test_groups_of_a_keyword_search_by_a_list_of_large_integers(connect, make_class):
     client = connect(additional_config=weaviate.Config(query_api="graphql"))
-    name = make_class(prop("title", "text"), prop("size", "int"))
-    client.data_object.create({"title": "sea", "size": 2**40}, name)
-    query = client.query.get(name, ["title"]).with_bm25("sea").with_group_by(["size"], 2, 2)
+    name = make_class(prop("title", "text"), prop("sizes", "int[]"))
+    client.data_object.create({"title": "sea", "sizes": [2**40]}, name)
+    query = client.query.get(name, ["title"]).with_bm25("sea").with_group_by(["sizes"], 2, 2)
 
     with pytest.warns(UserWarning, match="these results have no group"):
         assert rows_in(query.with_additional("group { count }").do()) == []
