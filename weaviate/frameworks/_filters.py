@@ -141,6 +141,30 @@ def matches(filter: Filter, document_id: str, metadata: Mapping[Any, Any]) -> bo
             return any(_passes(value, filter) for value in values_of(metadata, key))
 
 
+def refuse_everything(filter: Filter, call_for_all: str) -> Filter:
+    """Return the filter of a delete or an update. Raise `ValueError` if an empty list lets every document match."""
+    if _is_always(filter, answer=True):
+        raise ValueError(
+            "the filter has an empty list or text, so it matches every document. "
+            f"Give a value, or skip the call. If you mean all documents, {call_for_all}"
+        )
+    return filter
+
+
+def _is_always(filter: Filter, *, answer: bool) -> bool:
+    """Return True if `matches` gives this answer whatever the document is, because a list in the filter is empty."""
+    match filter:
+        case And(parts) | Or(parts):
+            needed = all if isinstance(filter, And) == answer else any
+            return needed(_is_always(part, answer=answer) for part in parts)
+        case Not(part):
+            return _is_always(part, answer=not answer)
+        case HasId(values) | Compare(values=values):
+            return not answer and not values
+        case _:
+            return False
+
+
 def compared_keys(filter: Filter) -> frozenset[str]:
     match filter:
         case And(parts) | Or(parts):

@@ -200,6 +200,13 @@ def drawn_filter(draw, framework, values, depth=2):
     return Group(draw.choice(list(framework.groups)), parts)
 
 
+def has_an_empty_value(drawn):
+    """Return True for a filter that a delete may refuse, because it can match all documents."""
+    if isinstance(drawn, Group):
+        return any(map(has_an_empty_value, drawn.parts))
+    return drawn.value in ([], "") or (isinstance(drawn.value, list) and "" in drawn.value)
+
+
 def expected_ids(framework, drawn, documents, tally):
     if isinstance(drawn, Group):
         parts = [expected_ids(framework, each, documents, tally) for each in drawn.parts]
@@ -252,7 +259,12 @@ def test_drawn_filters_select_what_the_framework_selects(client, class_name, mon
         assert sorted(framework.find(filter), key=int) == expected, drawn
         assert framework.search(filter) == expected[:TOP], drawn
         if number % 4 == 0:
-            framework.delete(filter)
+            try:
+                framework.delete(filter)
+            except ValueError:
+                if not has_an_empty_value(drawn):
+                    raise
+                expected = []
             assert set(framework.find(None)) == given.keys() - expected, drawn
             framework.write({id: given[id] for id in expected})
             tally["deletes"] += 1
