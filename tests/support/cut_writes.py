@@ -153,13 +153,20 @@ class DamagedIndex(DisguisedLocalMode):
         ]
         return [json.loads(each.content)["objects"] for each in posts]
 
+    def dry_runs(self):
+        """Return the class, the tenant and the listed uuids of each batch delete, which must be a dry run."""
+        found = []
+        for each in self.requests:
+            if each.method == "DELETE" and is_batch(each.target):
+                body = json.loads(each.content)
+                assert body["dryRun"]
+                (tenant,) = parse_qs(urlsplit(each.target).query).get("tenant", [None])
+                found.append((body["match"]["class"], tenant, body["match"]["where"].get("valueTextArray", [])))
+        return found
+
     def flushes(self):
-        """Return the class and the tenant of each batch delete, which must be a dry run."""
-        deletes = [each for each in self.requests if each.method == "DELETE" and is_batch(each.target)]
-        bodies = [json.loads(each.content) for each in deletes]
-        assert all(body["dryRun"] for body in bodies)
-        tenants = [parse_qs(urlsplit(each.target).query).get("tenant", [None])[0] for each in deletes]
-        return [(body["match"]["class"], tenant) for body, tenant in zip(bodies, tenants, strict=True)]
+        """Return the class and the tenant of each dry run that names objects. No other reaches a shard."""
+        return [(name, tenant) for name, tenant, uuids in self.dry_runs() if uuids]
 
     def searches(self):
         return [each for each in self.requests if re.search(b"near(Vector|Object)", each.content or b"")]
@@ -222,7 +229,8 @@ class DamagedIndex(DisguisedLocalMode):
         if "/shards" in request.target:
             self._queue_length = self.queue()
             busy = {"status": "INDEXING"} if self._queue_length else {}
-            return answer(200, [shard | busy for shard in response.json()])
+            on_node = {"per_node_status": {"node1": "INDEXING"}} if busy else {}
+            return answer(200, [shard | busy | on_node for shard in response.json()])
         if request.target.startswith("/v1/nodes/") and self._queue_length:
             (node,) = response.json()["nodes"]
             busy = {"vectorIndexingStatus": "INDEXING", "vectorQueueLength": self._queue_length}
@@ -279,3 +287,16 @@ def skip_waits(monkeypatch):
     monkeypatch.setattr("weaviate.data.index_gaps._QUIET_SECONDS", 0.0)
     monkeypatch.setattr("weaviate.data.index_gaps._POLL_SECONDS", 0.0)
     monkeypatch.setattr("weaviate.data.index_queue._POLL_SECONDS", 0.0)
+
+
+def crash_after_first_batch(server, lost, name="Note"):
+    """Let a `DamagedIndex` be unavailable for one request after it has stored an object of `lost`, and come back without them."""
+
+    def fault(_):
+        if server.near.schema.exists(name) and server.near.data_object.exists(lost[0], class_name=name):
+            server.fault = lambda _: None
+            server.gaps.update(lost)
+            return answer(503)
+        return None
+
+    server.fault = fault

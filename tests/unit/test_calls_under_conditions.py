@@ -4,7 +4,6 @@ A column has one condition, or several with "+". `ARGUMENTS` and `FAULTS` explai
 requests of a call that gives the result of `CALLS`, unless it has a mark. Both clients have the same table.
 
     !   The call raises, and has changed nothing.
-    !+  The call raises, and has stored only its new object, which is on a shard that answers.
     ?   The call changes nothing, and misses an object, because the node that it asks does. No job may do that silently.
     w   The call warns.
     P   The call needs no provider.
@@ -23,7 +22,7 @@ import weaviate
 from tests.support.blocking_facade import blocking_client
 from tests.support.cluster import ALIAS, CLASS
 from tests.support.stand_ins import URL, AsyncTransport
-from tests.unit.conditions.calls import ADDED, CALLS, VECTOR, Caller, Note, NoteOfTenant
+from tests.unit.conditions.calls import CALLS, VECTOR, Caller, Note, NoteOfTenant
 from tests.unit.conditions.faults import BEFORE, DRAFT, FAULTS, NodeWithFaults
 from weaviate.exceptions import WeaviateBaseError
 
@@ -227,18 +226,18 @@ reference.add                         1           1           1!             1! 
 reference.update                      1           1           1!             1!                   1!
 reference.delete                      1           1           1!             1!                   1!
 batch.add_data_object                 1           1            1              1                    1
-batch.add_reference                   1           1           1!             1!                   1!
+batch.add_reference                   1           1            4              4                    4
 batch.create_object                   1           1            1              1                    1
 batch.create_objects                  1           1            1              1                    1
-batch.create_references               1           1           1!             1!                   1!
+batch.create_references               1           1            4              4                    4
 batch.flush                           1           1            1              1                    1
-batch.import_objects                  7           7           11             11                   11
-batch.import_objects:skip             6           6           15             15                   15
-batch.import_objects:skip_many        6           6           21             21                   21
-batch.update_objects                  2           2           3!             3!                   3!
-batch.update_objects:upsert           5           5          6!+            6!+                  6!+
-batch.update_objects:where            6           5            9             11                   11
-batch.update_objects:exact            6           5           10             11                   11
+batch.import_objects                  7           7           13             13                   13
+batch.import_objects:skip             6           6           17             17                   17
+batch.import_objects:skip_many        6           6           23             23                   23
+batch.update_objects                  2           2            7              7                    7
+batch.update_objects:upsert           5           5           10             10                   10
+batch.update_objects:where            6           5           11             13                   13
+batch.update_objects:exact            6           5           12             13                   13
 batch.delete_objects                  4           4           4?             4?                   4?
 batch.delete_objects:all              6           5           10             13                   13
 batch.delete_objects:words            5           5           5?             5?                   5?
@@ -337,10 +336,7 @@ def cell_of(name, column, *, is_asyncio, leaves_at=None):
     mark = "!" if isinstance(result, Exception) else "" if result == call.returns else "?"
     assert mark != "!" or any(re.search(CAUSES[each], str(result)) for each in conditions & CAUSES.keys()), column
     assert mark != "?" or result in MISSES, column
-    if mark == "!" and "shards" in conditions and node.objects() == ADDED:
-        mark = "!+"
-    else:
-        assert node.objects() == (BEFORE if mark else call.stored_by(caller)), column
+    assert node.objects() == (BEFORE if mark else call.stored_by(caller)), column
     if level and call.takes_level and mark != "!":
         check_level(node, level, column)
     if "429" in conditions:

@@ -24,6 +24,7 @@ from weaviate._server.error_texts import (
     is_tenant_busy,
     is_upload_cut,
     lacks_leader,
+    lacks_node,
     waits_for,
 )
 from weaviate._server.replicas import ReplicasUnknownError
@@ -110,6 +111,7 @@ class Patience:
         self._retries_timeouts = retries_timeouts
         self._clock = connection.clock
         self._login = connection.origin.login
+        self._outages = connection.outages
         self._policy = connection.retry_policy
         self._is_in_process = connection.is_in_process
         self._deadline = -math.inf if needs_response else math.inf
@@ -166,6 +168,7 @@ class Patience:
                 is_transient = _may_be_node_restart(error, may_be_refused=may_be_refused)
                 if self._is_in_process or not is_transient or self._exhausted_retries >= LONG_WAITS:
                     raise
+                self._outages.note()
                 if waits == 1:
                     _LOG.warning("a request of %s failed, and is tried again for a few minutes: %s", self._job, error)
                 if (yield from self._wait_until_ready(1, is_outage=False)):
@@ -190,6 +193,8 @@ class Patience:
         if attempts.was_sent:
             mark_sent_earlier(error)
         attempts.was_sent = not isinstance(error, WeaviateConnectionError) or error.sent
+        if lacks_node(str(error)) or isinstance(error, ReplicasUnknownError):
+            self._outages.note()
         if self._policy.settings is None or self._is_over or is_half_stored(str(error)):
             return False
         if waits := _retry_limit(error):

@@ -227,6 +227,9 @@ class AsyncUpdateRun(AsyncJobRun):
                 lanes.end_input()
                 while lanes.is_sending:
                     advance(lanes.end_turn(*await self._background.wait()))
+            if lanes.written and not lanes.error:
+                checking = checking_connection(self._connection)
+                await checking.run(update.finish())
         except BaseException as error:
             lanes.stop(error)
             self._background.cancel()

@@ -243,5 +243,5 @@ def repair_class(connection: BaseConnection, name: str, tenant: str | None) -> F
     if failed := (yield from repair.repair(uuids)):
         raise WeaviateBaseError(f"Repair the vector index of {name}: {first_failure(failed)}")
     if repair.rewritten:
-        yield from try_to_flush(connection, repair.class_name, [tenant])
+        yield from try_to_flush(connection, repair.class_name, {tenant: repair.rewritten})
     return list(repair.rewritten)

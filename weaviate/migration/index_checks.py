@@ -1,7 +1,8 @@
 """Check the vector indexes of a migration's new class, for the objects whose write may have been cut off.
 
-These are the objects of a request that this run has seen fail, and all that an earlier run has written. They equal
-their originals even if an index lacks them. See `weaviate.data.index_gaps`.
+These are the objects of a request that this run has seen fail, all that an earlier run has written, and all that were
+written before a restart of the server. They equal their originals even if an index lacks them. See
+`weaviate.data.index_gaps`.
 
 The copy is private, so it gets patches. A refilled class is in use, so it gets only whole objects, as from a batch.
 """
@@ -72,7 +73,7 @@ class IndexChecks:
             missing = yield from gaps.find(suspects, were_cut=True)
             if missing and may_overwrite:
                 cut = yield from gaps.with_neighbors(missing, suspects)
-                yield from self._write_anew(target, {uuid: page[uuid] for uuid in cut})
+                yield from write_anew(target, {uuid: page[uuid] for uuid in cut}, self._connection.apis.release)
                 missing = yield from gaps.find(cut, were_cut=True)
         except CHECK_ERRORS as error:
             self._given_up.add(target.tenant)
@@ -83,26 +84,6 @@ class IndexChecks:
             log_gaps(target.name, target.tenant, "A write of the migration was cut off")  # the run may not end
             reason = f"it is stored, but a vector index lacks it: call {repair_call(target.name, target.tenant)}"
             self._transfer.half_stored.add(target.name, target.tenant, dict.fromkeys(missing, reason))
-
-    def _write_anew(self, target: ObjectAccess, objects: Mapping[str, ObjectContent]) -> Flow[None]:
-        """Write objects nudged, and then as they are. Those that another program has changed or deleted stay so."""
-        references = reference_targets(target.definition).keys()
-        release = self._connection.apis.release
-        true: dict[str, ObjectContent] = {}
-        changed: dict[str, ObjectContent] = {}
-        for uuid, item in (yield from target.read(objects)).items():
-            content = target.content(item)
-            is_own = target.differences(item, objects[uuid]) <= references
-            is_safe = is_own and not harm_of_nudge(target.definition, content.vectors, release)
-            if is_safe and (other := nudged(content)):
-                true[uuid] = content
-                changed[uuid] = other
-        try:
-            yield from target.write(changed)
-        except WeaviateBaseError:
-            yield from target.write(true)  # the failed request may have stored the nudged ones
-            raise
-        yield from target.write(true)
 
     def rewritten(self, objects: ObjectAccess, page: Collection[str]) -> list[str]:
         """Return the uuids of a page whose objects a repair has given a new update time."""
@@ -119,3 +100,23 @@ class IndexChecks:
         if place not in self._gaps:  # only the latest is kept, because a class can have a million tenants
             self._gaps = {place: IndexRepair(self._connection, *place, "job", level=objects.level)}
         return self._gaps[place]
+
+
+def write_anew(target: ObjectAccess, objects: Mapping[str, ObjectContent], release: tuple[int, ...]) -> Flow[None]:
+    """Write objects nudged, and then as they are. Those that another program has changed or deleted stay so."""
+    references = reference_targets(target.definition).keys()
+    true: dict[str, ObjectContent] = {}
+    changed: dict[str, ObjectContent] = {}
+    for uuid, item in (yield from target.read(objects)).items():
+        content = target.content(item)
+        is_own = target.differences(item, objects[uuid]) <= references
+        is_safe = is_own and not harm_of_nudge(target.definition, content.vectors, release)
+        if is_safe and (other := nudged(content)):
+            true[uuid] = content
+            changed[uuid] = other
+    try:
+        yield from target.write(changed)
+    except WeaviateBaseError:
+        yield from target.write(true)  # the failed request may have stored the nudged ones
+        raise
+    yield from target.write(true)

@@ -1,5 +1,9 @@
-"""The objects of a finished job stay searchable when the idle server is killed."""
+"""The objects of a job stay searchable when the server is killed, after the job or in its middle."""
 
+import re
+from contextlib import contextmanager
+
+import httpx2
 import pytest
 
 import weaviate
@@ -7,44 +11,122 @@ from tests.support import servers
 from tests.support.definitions import prop, uid
 from tests.support.indexes import assert_searchable, drawn_vector, missed_by_search
 from weaviate.cli.command_line import main
+from weaviate.exceptions import WeaviateBaseError
 
 TENANTS = ["anna", "ben", "carl"]
 ROWS = [{"id": uid(number), "number": number, "vector": drawn_vector(number)} for number in range(40)]
+LAYOUTS = {
+    "Single": ({}, [None]),
+    "Shards": ({"shardingConfig": {"desiredCount": 5}}, [None]),
+    "Tenants": ({"multiTenancyConfig": {"enabled": True}}, TENANTS),
+}
+"""The settings of a class, and its tenants."""
+
+each_version = pytest.mark.parametrize(
+    "version", [pytest.param(version, marks=pytest.mark.starts_server(version)) for version in servers.VERSIONS]
+)
+on_newest = pytest.mark.starts_server(servers.NEWEST)
 
 
-def notes(name):
-    tenants = {"multiTenancyConfig": {"enabled": True}}
-    return {"class": name, "vectorizer": "none", "properties": [prop("number", "int")], **tenants}
+def notes(name, layout, data_type="int"):
+    return {"class": name, "vectorizer": "none", "properties": [prop("number", data_type)], **LAYOUTS[layout][0]}
 
 
-def create(client, name):
-    client.schema.create_class(notes(name))
-    client.schema.add_class_tenants(name, TENANTS)
+def tenants_of(layout):
+    return LAYOUTS[layout][1]
 
 
-def import_rows(client, name):
-    create(client, name)
-    for tenant in TENANTS:
-        client.batch.import_objects(ROWS, name, tenant=tenant)
+def create(client, name, layout):
+    client.schema.create_class(notes(name, layout))
+    if layout == "Tenants":
+        client.schema.add_class_tenants(name, TENANTS)
 
 
-def add_block(client, tenant):
-    with client.batch as batch:
-        for row in ROWS:
-            batch.add_data_object({"number": row["number"]}, "Block", row["id"], row["vector"], tenant=tenant)
+def import_rows(client, name, layout, rows=ROWS):
+    create(client, name, layout)
+    for tenant in tenants_of(layout):
+        client.batch.import_objects(rows, name, tenant=tenant)
+
+
+def kill(server):
+    server.database.process.kill()
+    server.database.process.wait()
 
 
 def crash(server):
-    server.database.process.kill()
-    server.database.process.wait()
+    kill(server)
     server.database.ensure_running()
+
+
+@each_version
+def test_imports_copies_and_migrations_survive_a_crash(version, tmp_path):
+    with servers.temporary(version) as server:
+        with weaviate.Client(server.url) as client, weaviate.Client(path=tmp_path / "source.db") as source:
+            for layout in LAYOUTS:
+                import_rows(client, f"Imported{layout}", layout)
+                for name, alias in (f"Moved{layout}", True), (f"Refilled{layout}", False):
+                    import_rows(client, name, layout)
+                    client.schema.apply(notes(name, layout, "number"), alias=alias, accept="writers")
+                import_rows(source, f"Copied{layout}", layout)
+            assert main(["copy", "--from", str(tmp_path / "source.db"), "--to", server.url]) == 0
+
+        crash(server)
+
+        with weaviate.Client(server.url) as client:
+            missed = {
+                (job, layout, tenant): len(missed_by_search(client, f"{job}{layout}", tenant))
+                for job in ("Imported", "Moved", "Refilled", "Copied")
+                for layout in LAYOUTS
+                for tenant in tenants_of(layout)
+            }
+        assert {place: count for place, count in missed.items() if count} == {}
+
+
+@on_newest
+@pytest.mark.each_commit
+def test_an_import_survives_a_crash_if_its_shards_have_more_objects_than_a_delete_takes():
+    with servers.temporary(servers.NEWEST, {"QUERY_MAXIMUM_RESULTS": "100"}) as server:
+        rows = [{"id": uid(number), "number": number, "vector": drawn_vector(number)} for number in range(750)]
+        with weaviate.Client(server.url) as client:
+            import_rows(client, "Note", "Shards", rows)
+
+        crash(server)
+
+        with weaviate.Client(server.url) as client:
+            assert_searchable(client, "Note")
+
+
+@each_version
+def test_the_vectors_and_places_of_an_update_survive_a_crash(version):
+    with servers.temporary(version) as server:
+        with weaviate.Client(server.url) as client:
+            import_rows(client, "Note", "Single")
+            client.schema.property.create("Note", prop("at", "geoCoordinates"))
+            changes = [
+                {"id": row["id"], "at": place(row["number"]), "vector": drawn_vector(-1 - row["number"])}
+                for row in ROWS
+            ]
+            client.batch.update_objects("Note", changes)
+
+        crash(server)
+
+        with weaviate.Client(server.url) as client:
+            assert_searchable(client, "Note")
+            around = {"geoCoordinates": place(20), "distance": {"max": 10**6}}
+            where = {"path": ["at"], "operator": "WithinGeoRange", "valueGeoRange": around}
+            assert len(client.query.get("Note", "number").with_where(where).do()["data"]["Get"]["Note"]) == len(ROWS)
+
+
+def place(number):
+    return {"latitude": 50 + number / 100, "longitude": 4.0}
 
 
 def tenant_with_a_lost_block(server):
     """Crash after a block for each tenant, until one loses vectors. Now and then, the server flushes by itself."""
     for tenant in TENANTS:
-        with weaviate.Client(server.url) as client:
-            add_block(client, tenant)
+        with weaviate.Client(server.url) as client, client.batch as batch:
+            for row in ROWS:
+                batch.add_data_object({"number": row["number"]}, "Block", row["id"], row["vector"], tenant=tenant)
         crash(server)
         with weaviate.Client(server.url) as client:
             if missed_by_search(client, "Block", tenant):
@@ -52,28 +134,77 @@ def tenant_with_a_lost_block(server):
     pytest.fail("no crash has lost a vector, so this test proves nothing")
 
 
-@pytest.mark.parametrize(
-    "version", [pytest.param(version, marks=pytest.mark.starts_server(version)) for version in servers.VERSIONS]
-)
-def test_imports_copies_and_migrations_survive_a_crash_and_a_block_needs_a_repair(version, tmp_path):
-    server = servers.start(version, tmp_path / "data")
-    try:
-        with weaviate.Client(server.url) as client, weaviate.Client(path=tmp_path / "source.db") as source:
-            for name in "Imported", "Moved", "Refilled":
-                import_rows(client, name)
-            for name in "Moved", "Refilled":
-                client.schema.apply(notes(name) | {"properties": [prop("number", "number")]}, alias=name == "Moved")
-            import_rows(source, "Copied")
-            assert main(["copy", "--from", str(tmp_path / "source.db"), "--to", server.url]) == 0
-            create(client, "Block")
-
+@each_version
+def test_a_block_needs_a_repair_after_a_crash_and_the_repair_survives_the_next(version):
+    with servers.temporary(version) as server:
+        with weaviate.Client(server.url) as client:
+            create(client, "Block", "Tenants")
         damaged = tenant_with_a_lost_block(server)
 
         with weaviate.Client(server.url) as client:
-            for name in "Imported", "Moved", "Refilled", "Copied":
-                for tenant in TENANTS:
-                    assert_searchable(client, name, tenant)
             client.schema.repair_index("Block", tenant=damaged)
+        crash(server)
+
+        with weaviate.Client(server.url) as client:
             assert_searchable(client, "Block", damaged)
-    finally:
-        server.database.stop()
+
+
+# A crash in the middle of a job
+
+
+class CrashAfterBatch(httpx2.HTTPTransport):
+    """Kills the server once it has acknowledged a batch for the class `name`. It is back after one refused request."""
+
+    def __init__(self, server, name):
+        super().__init__()
+        self.server, self.name = server, name
+        self.has_crashed = False
+
+    def handle_request(self, request):
+        try:
+            response = super().handle_request(request)
+        except httpx2.ConnectError:
+            self.server.database.ensure_running()
+            raise
+        is_batch = request.method == "POST" and re.search("batch/objects|BatchObjects", request.url.path)
+        if is_batch and not self.has_crashed and re.search(rf"{self.name}(?!_)".encode(), request.content):
+            response.read()
+            self.has_crashed = True
+            kill(self.server)
+        return response
+
+
+@contextmanager
+def crashing_client(server, name):
+    transport = CrashAfterBatch(server, name)
+    with weaviate.Client(server.url, transport=transport) as client:
+        yield client
+    assert transport.has_crashed
+
+
+@on_newest
+def test_an_import_that_outlasts_a_crash_names_the_repair_of_the_rows_that_it_stored_before():
+    with servers.temporary(servers.NEWEST) as server, weaviate.Client(server.url) as reader:
+        create(reader, "Note", "Shards")
+
+        with crashing_client(server, "Note") as client, pytest.raises(WeaviateBaseError) as raised:
+            client.batch.import_objects(ROWS, "Note")
+
+        assert "because the server crashed during the import: call schema.repair_index('Note')" in str(raised.value)
+        assert raised.value.result.stored == len(ROWS)
+        reader.schema.repair_index("Note")
+        assert reader.schema.repair_index("Note") == []
+
+
+@on_newest
+@pytest.mark.parametrize(("alias", "new_class"), [(True, "Note_v2"), (False, "Note")], ids=["moved", "refilled"])
+def test_a_migration_that_outlasts_a_crash_repairs_what_it_stored_before(alias, new_class):
+    with servers.temporary(servers.NEWEST) as server, weaviate.Client(server.url) as reader:
+        import_rows(reader, "Note", "Tenants")
+
+        with crashing_client(server, new_class) as client:
+            client.schema.apply(notes("Note", "Tenants", "number"), alias=alias)
+
+        for tenant in TENANTS:
+            assert_searchable(reader, "Note", tenant)
+        assert [each["class"] for each in reader.schema.get()["classes"]] == [new_class]

@@ -1,15 +1,17 @@
 """An import ends with a request that makes the server flush its indexes. A crash would lose their last vectors."""
 
 import json
+from dataclasses import replace
 
 import pytest
 
 import weaviate
 from tests.support.cut_writes import NOTES, DamagedIndex, note_rows, refusing
-from tests.support.definitions import stored
-from tests.support.stand_ins import URL, answer, serving
+from tests.support.definitions import prop, stored, uid
+from tests.support.stand_ins import URL, answer, disguised, serving
 from weaviate.cli.command_line import main
 from weaviate.connect import Deadline
+from weaviate.exceptions import WeaviateBaseError
 
 TENANTS = NOTES | {"multiTenancyConfig": {"enabled": True, "autoTenantCreation": True}}
 ROWS = note_rows(3)
@@ -54,23 +56,106 @@ def test_a_block_sends_no_flush():
     assert server.flushes() == []
 
 
-def test_the_flush_deletes_nothing_even_without_its_dry_run():
-    server = DamagedIndex()
-    server.client().batch.import_objects(ROWS, "Note")
-    (flush,) = [json.loads(each.content) for each in server.requests if each.method == "DELETE"]
+def drop_dry_run(server):
+    """Put a proxy in front of the server that passes a batch delete on without its flag."""
 
-    server.near.rest.batch.objects_delete(body=flush | {"dryRun": False})
+    def without_flag(request):
+        if request.method != "DELETE":
+            return None
+        body = json.loads(request.content)
+        del body["dryRun"]
+        return server.local.send(replace(request, content=json.dumps(body).encode()), Deadline())
+
+    server.fault = without_flag
+
+
+def test_the_flush_deletes_nothing_behind_a_proxy_that_drops_its_dry_run(caplog):
+    server = DamagedIndex()
+    drop_dry_run(server)
+    client = server.client()
+
+    for _ in range(2):
+        client.batch.import_objects(ROWS, "Note")
+
+    assert (len(stored(server.near, "Note")), server.flushes()) == (3, [])
+    assert "a proxy drops dryRun" in caplog.text
+
+
+def test_an_import_raises_if_a_proxy_begins_to_drop_the_dry_run_and_the_next_one_is_safe():
+    server = DamagedIndex()
+    client = server.client()
+    client.batch.import_objects(ROWS, "Note")
+    drop_dry_run(server)
+
+    with pytest.raises(WeaviateBaseError, match=f"may be deleted, such as {uid(0)}"):
+        client.batch.import_objects(ROWS, "Note")
+    client.batch.import_objects(ROWS, "Note")
 
     assert len(stored(server.near, "Note")) == 3
 
 
-@pytest.mark.parametrize("status", [403, 405, 500, 503])
-def test_an_import_has_stored_its_rows_whatever_becomes_of_the_flush(status):
+def test_a_client_confirms_the_dry_run_once_and_names_one_object_of_a_single_shard():
+    server = DamagedIndex()
+    client = server.client()
+
+    for _ in range(2):
+        client.batch.import_objects(ROWS, "Note")
+
+    assert [uuids for _, _, uuids in server.dry_runs()] == [[], [uid(0)], [uid(0)]]
+
+
+def test_the_flush_names_the_other_objects_if_the_first_one_is_gone():
+    server = DamagedIndex()
+    server.fault = lambda request: request.method == "DELETE" and delete_first_object(server)
+
+    server.client().batch.import_objects(ROWS, "Note")
+
+    assert [uuids for _, _, uuids in server.dry_runs()] == [[], [uid(0)], [uid(1), uid(2)]]
+
+
+def delete_first_object(server):
+    if server.near.data_object.exists(uid(0), class_name="Note"):
+        server.near.data_object.delete(uid(0), "Note")
+
+
+@pytest.mark.parametrize("in_memory", [1000, 4], ids=["uuids in memory", "uuids in a file"])
+def test_with_several_shards_the_flush_names_every_object_within_the_limit_of_the_server(in_memory, monkeypatch):
+    monkeypatch.setattr("weaviate.data.index_ledger._UUIDS_IN_MEMORY", in_memory)
+    server = DamagedIndex(NOTES | {"shardingConfig": {"desiredCount": 3}})
+    server.local.server.settings = replace(server.local.server.settings, maximum_results=5)
+
+    server.client().batch.import_objects(iter(note_rows(23)), "Note")
+
+    pages = [uuids for _, _, uuids in server.dry_runs()]
+    assert sorted(uuid for page in pages for uuid in page) == [uid(number) for number in range(23)]
+    assert max(map(len, pages)) <= 5
+
+
+def test_an_older_server_gets_only_the_dry_run_that_matches_nothing():
+    server = DamagedIndex(answers={"/v1/meta": disguised(answer(200, {"version": "1.39.6", "modules": {}}))})
+
+    server.client().batch.import_objects(ROWS, "Note")
+
+    assert server.dry_runs() == [("Note", None, [])]
+
+
+@pytest.mark.parametrize(("data_type", "flushes"), [("geoCoordinates", [("Note", None)]), ("text", [])])
+def test_an_update_flushes_only_a_class_with_places(data_type, flushes):
+    server = DamagedIndex(NOTES | {"properties": [*NOTES["properties"], prop("at", data_type)]})
+    server.fill(ROWS)
+
+    server.client().batch.update_objects("Note", {"number": 7}, all_objects=True)
+
+    assert server.flushes() == flushes
+
+
+@pytest.mark.parametrize(("status", "attempts"), [(403, 1), (405, 1), (500, 1), (503, 2)])
+def test_an_import_has_stored_its_rows_whatever_becomes_of_the_flush(status, attempts):
     server = DamagedIndex()
     server.fault = refusing("DELETE", "/batch/objects", status)
 
     assert server.client().batch.import_objects(ROWS, "Note").stored == 3
-    assert len(server.flushes()) == 1
+    assert len(server.dry_runs()) == attempts
 
 
 @pytest.mark.parametrize(
@@ -89,7 +174,7 @@ def test_a_key_sends_no_flush_that_would_be_denied(permission, is_flushed):
 
     client_with_key(server, "app").batch.import_objects(ROWS, "Note", tenant="anna")
 
-    assert bool(server.flushes()) == is_flushed
+    assert bool(server.dry_runs()) == is_flushed
 
 
 def test_an_alias_is_flushed_with_the_permission_for_its_class():

@@ -222,6 +222,7 @@ def test_a_small_second_run_costs_one_search_and_the_flush(killed):
         "GET /schema/Note",
         "POST /graphql",
         "POST /batch/objects",
+        "DELETE /batch/objects",  # it matches nothing, and shows that the next one is a dry run
         "DELETE /batch/objects",
     ]
 

@@ -4,7 +4,15 @@ import time
 
 import pytest
 
-from tests.support.cut_writes import NOTES, DamagedIndex, is_batch, note_rows, refusing, skip_waits
+from tests.support.cut_writes import (
+    NOTES,
+    DamagedIndex,
+    crash_after_first_batch,
+    is_batch,
+    note_rows,
+    refusing,
+    skip_waits,
+)
 from tests.support.definitions import ids, stored, uid
 from tests.support.stand_ins import serving
 from weaviate.connect import Deadline
@@ -57,6 +65,23 @@ def test_the_objects_of_other_requests_are_not_written_again(copy, target):
     copy()
 
     assert set(target.reindexed) == set(ids(ROWS[:10]))
+
+
+def test_a_copy_that_outlasts_a_crash_writes_the_objects_anew_whose_vectors_it_has_lost(copy, source, target):
+    target.gaps.clear()
+    crash_after_first_batch(target, [uid(19)])
+
+    assert (copy().status, target.gaps, target.patched()) == (0, set(), [])
+    assert uid(19) in target.reindexed
+    assert stored(target.near, "Note", "vector") == stored(source.near, "Note", "vector")
+
+
+def test_a_copy_fails_for_an_object_that_stays_out_of_the_index_after_a_crash(copy, target):
+    target.gaps.clear()
+    target.heals = False
+    crash_after_first_batch(target, [uid(19)])
+
+    assert copy().status == 1
 
 
 def test_a_copy_ends_with_a_flush_of_what_it_has_written(copy, target):

@@ -58,6 +58,8 @@ class NodeWithFaults(ClusterNode):
     def __init__(self, conditions, *, has_replicas, restarts_at):
         tenant = TENANT if conditions & {"tenant", "inactive", "own"} else None
         self._shards = 3 if "shards" in conditions else 1
+        if "shards" in conditions:
+            self.version = "1.39.0"  # later servers skip no shard
         if "stale" in conditions:
             majority = LocalTransport(vectorizer=self._embed)
             super().__init__(majority, tenant, vectorizer=lambda texts: list(map(embedding, texts)))

@@ -37,7 +37,7 @@ def damaged(*gaps, definition=NOTES, **options):
 
 def repair(server, clock=None, retry=None):
     connection = connection_over(server, clock=clock, retry=retry)
-    connection.server_version, connection.apis.choice = "1.39.0", "graphql"
+    connection.server_version, connection.apis.choice = "1.41.3", "graphql"
     return Schema(connection).repair_index("Note")
 
 
@@ -126,7 +126,7 @@ def test_a_terminal_shows_the_progress(monkeypatch, capsys):
 def test_a_repair_ends_with_a_flush_and_a_healthy_class_gets_none():
     server = damaged(39)
     connection = connection_over(server)
-    connection.server_version, connection.apis.choice = "1.39.0", "graphql"
+    connection.server_version, connection.apis.choice = "1.41.3", "graphql"
 
     for _ in range(2):
         Schema(connection).repair_index("Note")

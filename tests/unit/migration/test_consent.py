@@ -466,6 +466,8 @@ def test_a_key_that_sees_all_of_an_empty_class_needs_no_consent(shop, settings, 
 class RealNode(ClusterNode):
     """A node that the client does not take for local mode, where it checks no shards."""
 
+    version = "1.39.0"  # later servers skip no shard
+
     def script(self, request, send):
         return disguised(super().script(request, send))
 

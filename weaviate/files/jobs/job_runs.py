@@ -223,6 +223,9 @@ class UpdateRun(JobRun):
                 lanes.end_input()
                 while lanes.is_sending:
                     advance(lanes.end_turn(*self._background.wait()))
+            if lanes.written and not lanes.error:
+                checking = checking_connection(self._connection)
+                checking.run(update.finish())
         except BaseException as error:  # noqa: BLE001 - raised by `report`
             lanes.stop(error)
             self._background.cancel()

@@ -22,6 +22,7 @@ from weaviate.batch.results import FailedItem
 from weaviate.batch.sizing import Pacer
 from weaviate.batch.unclear_outcomes import log_late_write, may_land_late
 from weaviate.connect.flow import Pause, Steps
+from weaviate.data.index_ledger import IndexLedger
 from weaviate.data.kept_vectors import ReadRefusedError
 from weaviate.exceptions import UnauthorizedException, WeaviateBaseError
 from weaviate.files.import_report import ROW_ERRORS
@@ -109,6 +110,7 @@ class Lanes:
         self.is_stopped = False
         self.failed: list[FailedItem] = []
         self.updated = self.created = 0
+        self.written = IndexLedger(patches.target.connection, "the update")
         # With expiring objects, each turn costs a query. Short turns are worth that only for the vectors of `Embed`.
         self.needs_long_turns = False
         self._connection = patches.target.connection
@@ -295,6 +297,7 @@ class Lanes:
             if isinstance(outcome, bool):
                 self.created += outcome
                 self.updated += not outcome
+                self._note_written(change)
                 self._outages = 0
                 continue
             self._fail(change, change.whole_body, outcome)
@@ -303,6 +306,11 @@ class Lanes:
             if is_hopeless or self._outages >= _MOST_OUTAGES or isinstance(outcome.error, UnauthorizedException):
                 self.stop(self.error or outcome.error)
         return len(done)
+
+    def _note_written(self, change: Change) -> None:
+        if not self._arguments.dry_run:
+            uuids = [change.body["id"], *change.own_uuids]
+            self.written.note(self._name, change.body.get("tenant"), self._patches.definition, uuids)
 
     def _fail(self, change: Change, body: JsonObject, failure: _Failure) -> None:
         item = FailedItem(

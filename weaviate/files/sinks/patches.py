@@ -111,6 +111,11 @@ class Patches:
     creation: Callable[[Change], JsonObject]
     exists_after_all: Callable[[str, str | None, str], Flow[bool]] | None
 
+    @property
+    def definition(self) -> JsonObject | None:
+        """The class, or None if it is missing or hidden."""
+        return self.target.found.definition if self.target.found else None
+
     def find_living(self, changes: list[Change]) -> Flow[list[Change]]:
         """Return the changes, without `expiring` where one query for all of them shows that the object lives."""
         living: set[tuple[ExpiringClass | None, str]] = set()
@@ -160,8 +165,7 @@ class Patches:
 
     def _is_missing(self, body: JsonObject, head: Response) -> bool:
         """Return True if the response to a HEAD shows no object, or no tenant where a write would create one."""
-        definition = self.target.found.definition if self.target.found else None
-        creates_tenants = section(definition or {}, "multiTenancyConfig").get("autoTenantCreation")
+        creates_tenants = section(self.definition or {}, "multiTenancyConfig").get("autoTenantCreation")
         return head.status_code == 404 or bool(head.status_code == 422 and creates_tenants and "tenant" in body)
 
     def apply(self, change: Change, stored_placeholders: JsonObject) -> Flow[bool]:

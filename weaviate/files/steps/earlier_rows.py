@@ -1,4 +1,4 @@
-"""Keep the rows of an import searchable: after an earlier run was killed, and if the server crashes after this one."""
+"""Keep the rows of an import searchable: after an earlier run was killed, and if the server crashes."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import count_text
-from weaviate._core.definitions import data_type_of, vectorizers
+from weaviate._core.definitions import has_places, vectorizers
 from weaviate._core.uuids import PackedUuids
-from weaviate.data.index_flush import try_to_flush
 from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, log_gaps, repair_call
+from weaviate.data.index_ledger import IndexLedger
 from weaviate.data.index_queue import UnconfirmedGapsError
 from weaviate.exceptions import WeaviateBaseError
 
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from weaviate.batch.cut_writes import CutWrites
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
-    from weaviate.files.steps.destination import Destination
+    from weaviate.files.steps.destination import Destination, ReadPart
     from weaviate.types import JsonObject
 
 _ONE_SEARCH = 1000
@@ -29,16 +29,17 @@ _ONE_SEARCH = 1000
 class EarlierRows:
     """Tracks the indexes that an import writes to, and the objects that an earlier run may have left out of them."""
 
-    def __init__(self) -> None:
+    def __init__(self, connection: BaseConnection) -> None:
         self._skipped = defaultdict["Destination", PackedUuids](PackedUuids)
-        self._indexed = dict["Destination", None]()
+        self._written = IndexLedger(connection, "the import")
 
-    def note_sent(self, destination: Destination, cuts: CutWrites | None, *, has_vectors: bool) -> None:
+    def note_sent(self, read: ReadPart, cuts: CutWrites | None, *, has_vectors: bool) -> None:
         """Record that rows are going to be sent. If they may replace stored objects, have `cuts` search before."""
+        destination = read.destination
         may_have_vectors = has_vectors or _may_get_vectors(destination)
-        properties = (destination.plan.definition or {}).get("properties") or ()
-        if may_have_vectors or "geoCoordinates" in map(data_type_of, properties):
-            self._indexed[destination] = None
+        if may_have_vectors or has_places(destination.plan.definition or {}):
+            definition = _stored_definition(destination)
+            self._written.note(destination.class_name, destination.tenant, definition, read.valid_uuids())
         if cuts and may_have_vectors and _may_replace(destination):
             cuts.watch(destination.class_name, destination.tenant, _stored_definition(destination))
 
@@ -51,18 +52,13 @@ class EarlierRows:
     @property
     def is_due(self) -> bool:
         """True if `finish` may have something to do."""
-        return bool(self._indexed or self._skipped)
+        return bool(self._written or self._skipped)
 
     def finish(self, connection: BaseConnection, level: str | None) -> Flow[None]:
-        """Flush the indexes that the import has written to. Raise if an index lacks the object of a skipped row."""
+        """Flush the indexes that the import has written to. Raise if an index lacks the object of a row."""
         if not checks_indexes(connection):
             return
-        tenants = defaultdict[str, list[str | None]](list)
-        for destination in self._indexed:
-            name = (_stored_definition(destination) or {}).get("class", destination.class_name)
-            tenants[name].append(destination.tenant)
-        for name, written in tenants.items():
-            yield from try_to_flush(connection, name, written, level)
+        yield from self._written.finish(level)
         problems: list[str] = []
         for destination, uuids in self._skipped.items():
             if missing := (yield from _find_gaps(connection, destination, uuids)):

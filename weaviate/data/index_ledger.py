@@ -1,0 +1,138 @@
+"""The objects that an import or an update has written, and the two steps by which it keeps them searchable.
+
+The job ends with a flush, so that a later crash of the server loses none of their vectors. If the server was away
+during the job, it may have crashed before that, so the job also checks the indexes. It no longer has its rows by then,
+and can only name the repair.
+"""
+
+from __future__ import annotations
+
+import pickle
+import weakref
+from collections import defaultdict
+from contextlib import suppress
+from functools import partial
+from tempfile import TemporaryFile
+from typing import IO, TYPE_CHECKING, TypeAlias
+
+from weaviate._core.arguments import count_text
+from weaviate._core.uuids import PackedUuids
+from weaviate._server.patience import Patience
+from weaviate.data.index_flush import try_to_flush
+from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, log_gaps, repair_call
+from weaviate.exceptions import WeaviateBaseError
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator
+
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+_Part: TypeAlias = dict[str, dict[str | None, PackedUuids]]
+"""Uuids by class and tenant."""
+
+_UUIDS_IN_MEMORY = 250_000
+"""They take 4 MB. Earlier ones wait in a temporary file."""
+
+_RETRIES = 2
+
+
+class IndexLedger:
+    """The uuids that one job has written. `job` names it in messages, as in "the import"."""
+
+    def __init__(self, connection: BaseConnection, job: str) -> None:
+        self._connection = connection
+        self._job = job
+        self._outages = connection.outages.count
+        self._definitions: dict[str, JsonObject | None] = {}
+        self._recent: _Part = {}
+        self._count = 0
+        self._file: IO[bytes] | None = None
+        self._offsets: list[int] = []
+
+    def __bool__(self) -> bool:
+        return bool(self._definitions)
+
+    def note(self, name: str, tenant: str | None, definition: JsonObject | None, uuids: Collection[str]) -> None:
+        """Record objects of a class. `definition` is the class as the job has read it from the server, or None."""
+        if not (uuids and checks_indexes(self._connection)):
+            return
+        name = definition["class"] if definition else name
+        self._definitions[name] = definition
+        tenants = self._recent.setdefault(name, {})
+        if tenant not in tenants:
+            tenants[tenant] = PackedUuids()
+        with suppress(TypeError, ValueError):  # a row with an invalid uuid fails
+            tenants[tenant].extend(uuids)
+        self._count += len(uuids)
+        if self._count >= _UUIDS_IN_MEMORY:
+            self._move_to_file()
+
+    def _move_to_file(self) -> None:
+        self._count = 0
+        with suppress(OSError):  # without room for a file, the uuids stay in memory
+            if self._file is None:
+                self._file = TemporaryFile(buffering=0)  # noqa: SIM115 - closed with the ledger
+                weakref.finalize(self, self._file.close)
+            offset = self._file.tell()
+            data = pickle.dumps(self._recent)
+            if self._file.write(data) == len(data):
+                self._offsets.append(offset)
+                self._recent = {}
+
+    def _parts(self) -> Iterator[_Part]:
+        yield self._recent
+        if self._file is not None:
+            for offset in self._offsets:
+                self._file.seek(offset)
+                yield pickle.load(self._file)  # noqa: S301 - written by `_move_to_file`
+
+    def finish(self, level: str | None, *, flushes: bool = True) -> Flow[None]:
+        """Flush the indexes. If the server was away, raise for the objects that an index lacks.
+
+        Run this on a `checking_connection`. `level` is the consistency level of the job.
+        """
+        is_flushed = not flushes or (yield from self._flush(level))
+        if is_flushed and self._connection.outages.count == self._outages:
+            return
+        problems = yield from self._check()
+        if not is_flushed:
+            yield from self._flush(level)
+        if problems:
+            raise WeaviateBaseError(f"All rows are sent, but {'. And '.join(problems)}")
+
+    def _flush(self, level: str | None) -> Flow[bool]:
+        is_flushed = True
+        for part in self._parts():
+            for name, written in part.items():
+                is_flushed &= yield from try_to_flush(self._connection, name, written, level, self._definitions[name])
+        return is_flushed
+
+    def _check(self) -> Flow[list[str]]:
+        """Return a sentence for each class or tenant whose indexes lack objects. Wait for a restart."""
+        patience = Patience(self._connection, self._job)
+        counts = defaultdict[tuple[str, str | None], int](int)
+        examples: dict[tuple[str, str | None], str] = {}
+        for part in self._parts():
+            for name, written in part.items():
+                for tenant, uuids in written.items():
+                    if missing := (yield from self._find_gaps(name, tenant, uuids, patience)):
+                        counts[name, tenant] += len(missing)
+                        examples.setdefault((name, tenant), missing[0])
+        return [
+            f"vector searches miss {count_text(count)} of {name}, such as {examples[name, tenant]}, "
+            f"because the server crashed during {self._job}: call {repair_call(name, tenant)}"
+            for (name, tenant), count in counts.items()
+        ]
+
+    def _find_gaps(self, name: str, tenant: str | None, uuids: PackedUuids, patience: Patience) -> Flow[list[str]]:
+        """Return the objects that an index lacks. A failed check is only logged, because most restarts are clean."""
+        run = partial(patience.retry_flow, class_name=name, retries=_RETRIES)
+        gaps = IndexGaps(self._connection, name, tenant, "job", definition=self._definitions[name], run=run)
+        try:
+            return (yield from gaps.find(uuids))
+        except CHECK_ERRORS as error:
+            cause = f"The server was away during {self._job}, and the check of the vector index failed: {error}"
+            log_gaps(name, tenant, cause)
+            return []
