@@ -129,3 +129,22 @@ def test_the_first_object_of_two_keys_has_no_value_for_a_new_client(client, conn
     found = rows(query_all(reader).with_sort(by(("at", "asc"), ("n", "desc"))).with_limit(1))
 
     assert found == [{"n": max(row["n"] for row in ROWS if "at" not in row)}]
+
+
+def test_a_list_of_objects_by_two_keys_begins_with_those_without_a_value(client, make_class):
+    name = make_class(*typed(n="int", price="number"))
+    client.batch.import_objects([{"n": row["n"], "price": row.get("price")} for row in ROWS], name)
+
+    page = client.data_object.get(class_name=name, sort={"properties": ["price", "n"]}, limit=5)
+
+    assert [each["properties"] for each in page["objects"]] == [{"n": row["n"]} for row in ROWS if "price" not in row][
+        :5
+    ]
+
+
+def test_the_error_for_a_misspelled_key_names_no_other(client, make_class):
+    name = make_class(*typed(n="int", price="number"))
+
+    (error,) = client.query.get(name, ["n"]).with_sort(by(("pirce", "asc"), ("n", "asc"))).do()["errors"]
+
+    assert error["message"].count("pirce") == 1

@@ -32,8 +32,11 @@ IDS = [str(uuid.UUID(int=number + 1)) for number in range(7)]
         ),
         ({"sort": {"properties": "a"}}, {"sort": "a", "order": "asc"}),
         ({"sort": {"properties": "a", "order_asc": [False]}}, {"sort": "a", "order": "desc"}),
-        ({"sort": {"properties": ["a", "b"], "order_asc": False}}, {"sort": "a,b", "order": "desc,desc"}),
-        ({"sort": {"properties": ["a", "b"], "order_asc": [True, False]}}, {"sort": "a,b", "order": "asc,desc"}),
+        ({"sort": {"properties": ["a", "b"], "order_asc": False}}, {"sort": "a.none,a,b", "order": "desc,desc,desc"}),
+        (
+            {"sort": {"properties": ["a", "b"], "order_asc": [True, False]}},
+            {"sort": "a.none,a,b", "order": "asc,asc,desc"},
+        ),
     ],
 )
 def test_a_page(arguments, query):
@@ -46,6 +49,14 @@ def test_a_page(arguments, query):
     assert (request.method, request.url.path) == ("GET", "/v1/objects")
     assert dict(request.url.params) == query
     assert arguments == before
+
+
+def test_several_sort_keys_are_sent_as_given_without_repairs():
+    client, server = client_of(httpx.Response(200, json=PAGE))
+
+    client.with_options(repairs=False).data_object.get(sort={"properties": ["a", "b"], "order_asc": [True, False]})
+
+    assert dict(server.requests[0].url.params) == {"sort": "a,b", "order": "asc,desc"}
 
 
 @pytest.mark.parametrize(
