@@ -9,8 +9,10 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, cast
 
+from weaviate_codegen import omissions
 from weaviate_codegen.errors import CodegenError
-from weaviate_codegen.graphql.document import enum_values, is_input, parent, read_all, with_unseen, with_values
+from weaviate_codegen.graphql.document import enum_values, is_input, read_all, with_unseen, with_values
+from weaviate_codegen.graphql.introspection import parent
 from weaviate_codegen.installed import newest_snapshot, shipped_folder
 from weaviate_codegen.rest import openapi
 from weaviate_codegen.rest.openapi import operations, resolve
@@ -82,8 +84,11 @@ def _load(source: str, access: Access) -> tuple[str, str, Any]:
     content: Any = None if is_url(source) else read_json(source)
     if isinstance(content, dict) and "facts" in content:
         found = cast("Json", content)
+        if not isinstance(found["facts"], dict) or "weaviate" not in found:
+            raise CodegenError("not a stored document: expected a server version and facts", source)
+        omissions.recall(found, source)
         return (_GRAPHQL if "classes" in found else "messages"), found["weaviate"], found["facts"]
-    document = openapi.load_both(source, access, strict=False)[0]
+    document = openapi.load(source, access)
     return REST, document["info"]["version"], document
 
 

@@ -8,6 +8,7 @@ JSON form that the server accepts over HTTP:
     "SearchRequest.sortBy": "34 [SortBy]"                  a field, its number and its type, here a list
     "SearchRequest.tenant": "10 string?"                   a field that may be missing, which is not the same as ""
     "FilterTarget.property": "1 string target"             a field that excludes the others of the group "target"
+    "SearchRequest.wait": "90 any"                         a field whose type the client can't encode
     "ConsistencyLevel.CONSISTENCY_LEVEL_ONE": "1"          a value of an enum, and its number
 """
 
@@ -25,7 +26,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.version import install_command
+from weaviate_codegen import omissions
 from weaviate_codegen.errors import CodegenError
+from weaviate_codegen.installed import newest_snapshot
 from weaviate_codegen.official_client import descriptors_in, is_official_client
 from weaviate_codegen.output import base_for_keywords, braces, constant, header, strings, table
 from weaviate_codegen.source import read_json
@@ -51,6 +54,10 @@ SCALARS = {
     "TYPE_UINT64": "uint64",
 }
 WELL_KNOWN = {".google.protobuf.NullValue": "null", ".google.protobuf.Struct": "json"}
+_UNTYPED = "any"
+_TAKEN = frozenset({"Any", "Bool", "Bytes", "Double", "False", "Int", "Int64", "Json", "Literal", "Mapping", "None",
+                    "Sequence", "Text", "True", "TypeAlias", "TypedDict"})  # fmt: skip
+"""The names that `types.py` uses itself."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,24 +124,64 @@ def describe(files: Sequence[Json]) -> dict[str, str]:
 
     `files` are the descriptors of .proto files, in protobuf's JSON form.
     """
-    types = {name: type_ for file in files for name, type_ in _types(file, f".{file['package']}")}
-    methods = [method for file in files for service in file.get("service", ()) for method in service["method"]]
-    facts = {
-        method["name"]: f"{_stream(method, 'inputType', 'client')} {_stream(method, 'outputType', 'server')}"
-        for method in methods
-    }
-    waiting = [method[key] for method in methods for key in ("inputType", "outputType")]
-    places: dict[str, str] = {}
+    types = {name: type_ for file in files for name, type_ in _types(file, _package(file))}
+    methods = [method for file in files for service in file.get("service", ()) for method in service.get("method", ())]
+    owners = _owners(types, [method[key] for method in methods for key in ("inputType", "outputType")])
+    facts: dict[str, str] = {}
+    waiting: list[str] = []
+    for method in methods:
+        try:
+            waiting += [_checked(method[key], owners) for key in ("inputType", "outputType")]
+        except CodegenError as error:
+            omissions.omit(f"Left out the method {method['name']}", error)
+            continue
+        facts[method["name"]] = f"{_stream(method, 'inputType', 'client')} {_stream(method, 'outputType', 'server')}"
     while waiting:
         place = waiting.pop()
-        name = _name(place)
-        if places.setdefault(name, place) != place:
-            raise CodegenError(f"{places[name]} and {place} would have the same name {name}")
-        for key, fact, used in _facts_of(place, types):
-            if f"{name}.{key}" not in facts:
-                facts[f"{name}.{key}"] = fact
+        for key, fact, used in _facts_of(place, types, owners):
+            if f"{_name(place)}.{key}" not in facts:
+                facts[f"{_name(place)}.{key}"] = fact
                 waiting += used
     return dict(sorted(facts.items()))
+
+
+def is_untyped(fact: str) -> bool:
+    """Return True for the fact about a field whose type the client can't encode."""
+    return fact.split()[1:2] == [_UNTYPED]
+
+
+def _package(file: Json) -> str:
+    return f".{file['package']}" if "package" in file else ""
+
+
+def _owners(types: Mapping[str, Json], roots: Sequence[str]) -> dict[str, str]:
+    """Return the full name of the type that gets each Python name, among the `roots` and the types inside of them.
+
+    If two types would have the same name, the one with more of the fields that the client knows gets it.
+    """
+    places = list(dict.fromkeys(roots))
+    for place in places:  # grows while it is read
+        inner = (item.get("typeName") for item in types.get(place, {}).get("field", ()))
+        places.extend(each for each in inner if each and each not in places)
+    installed = read(newest_snapshot("messages")).facts
+
+    def known_members(place: str) -> int:
+        fields, values = types[place].get("field", ()), types[place].get("value", ())
+        names = [*map(_json_name, fields), *(value["name"] for value in values)]
+        return sum(f"{_name(place)}.{name}" in installed for name in names)
+
+    own = [place for place in reversed(places) if place in types and not place.startswith(".google.")]
+    return {_name(place): place for place in sorted(own, key=known_members) if not _is_map(types[place])}
+
+
+def _checked(place: str, owners: Mapping[str, str]) -> str:
+    """Return the full name of a message or enum. Raises an error if it has no Python name."""
+    name = _name(place)
+    if not name or place.startswith(".google.") or name not in owners:
+        raise CodegenError(f"the type {place} is not supported")
+    if owners[name] != place:
+        raise CodegenError(f"{owners[name]} and {place} would have the same name {name}")
+    return place
 
 
 def _stream(method: Json, key: str, side: str) -> str:
@@ -153,43 +200,61 @@ def _types(container: Json, place: str) -> Iterator[tuple[str, Json]]:
 
 def _name(place: str) -> str:
     """Return the Python name of a type: ".weaviate.v1.BatchObject.Properties" becomes BatchObjectProperties."""
-    return "".join(part for part in place.split(".") if part[:1].isupper())
+    name = "".join(part for part in place.split(".") if part[:1].isupper())
+    return f"{name}Message" if name in _TAKEN else name
 
 
-def _facts_of(place: str, types: Mapping[str, Json]) -> Iterator[tuple[str, str, list[str]]]:
+def _facts_of(place: str, types: Mapping[str, Json], owners: Mapping[str, str]) -> Iterator[tuple[str, str, list[str]]]:
     """Yield (name, fact, types used) for each field of a message or value of an enum. `place` is its full name."""
     type_ = types[place]
     for value in type_.get("value", ()):
         yield value["name"], str(value["number"]), []
     for item in type_.get("field", ()):
-        kind, used = _kind(item, types)
+        name = _json_name(item)
+        if not (name.isidentifier() and name.isascii()):
+            reason = CodegenError(f"the field {item['name']} has the unsupported JSON name {name!r}")
+            omissions.omit(f"Left out {_name(place)}.{item['name']}", reason)
+            continue
+        try:
+            kind, used = _kind(item, types, owners)
+        except CodegenError as error:
+            omissions.omit(f"Typed {_name(place)}.{name} as Any, and the client can't send or read it", error)
+            yield name, f"{item['number']} {_UNTYPED}", []
+            continue
         group = ""
         if item.get("proto3Optional"):
             kind += "" if item["type"] == "TYPE_MESSAGE" else "?"
         elif "oneofIndex" in item:
             group = f" {type_['oneofDecl'][item['oneofIndex']]['name']}"
-        # Descriptors in Python modules have a JSON name only if it is not the default.
-        name = item.get("jsonName") or re.sub("_+(.?)", lambda match: match[1].upper(), item["name"])
         yield name, f"{item['number']} {kind}{group}", used
 
 
-def _kind(field: Json, types: Mapping[str, Json]) -> tuple[str, list[str]]:
+def _json_name(field: Json) -> str:
+    """Descriptors in Python modules have a JSON name only if it is not the default."""
+    return field.get("jsonName") or re.sub("_+(.?)", lambda match: match[1].upper(), field["name"])
+
+
+def _is_map(type_: Json) -> bool:
+    return bool(type_.get("options", {}).get("mapEntry"))
+
+
+def _kind(field: Json, types: Mapping[str, Json], owners: Mapping[str, str]) -> tuple[str, list[str]]:
     """Return the type of a field as text, and a list with the full name of the message or enum that it uses, if any.
 
     A list is written as "[X]" and a map as "{X}".
     """
     place = field.get("typeName", "")
     entry = types.get(place, {})
-    if entry.get("options", {}).get("mapEntry"):
+    if _is_map(entry):
         key, value = entry["field"]
         if key["type"] != "TYPE_STRING":
             raise CodegenError(f"the keys of the map {field['name']} are {key['type']}, only strings are supported")
-        kind, used = _kind(value, types)
+        kind, used = _kind(value, types, owners)
         return f"{{{kind}}}", used
     if place in WELL_KNOWN:
         kind, used = WELL_KNOWN[place], []
-    elif place in types and not place.startswith(".google."):
-        kind, used = _name(place), [place]
+    elif place in types and not place.startswith(".google.") and field["type"] != "TYPE_GROUP":
+        kind, used = _name(place), [_checked(place, owners)]
     elif field["type"] in SCALARS:
         kind, used = SCALARS[field["type"]], []
     else:
@@ -204,6 +269,7 @@ def read(path: Path) -> Description:
     facts: Any = found.get("facts")
     if not isinstance(found.get("weaviate"), str) or not isinstance(facts, dict) or not facts:
         raise CodegenError("not a description of messages: expected a server version and facts", path)
+    omissions.recall(found, path)
     return Description(found["weaviate"], cast("dict[str, str]", facts))
 
 
@@ -221,6 +287,8 @@ class Tables:
     enums: dict[str, list[str]] = field(default_factory=dict[str, "list[str]"])
     numbers: dict[str, dict[str, int]] = field(default_factory=dict[str, "dict[str, int]"])
     since: dict[str, str] = field(default_factory=dict[str, str])
+    untyped: dict[str, list[str]] = field(default_factory=dict[str, "list[str]"])
+    """The fields that only `types.py` has. The client encodes all fields of the other tables."""
 
 
 def generate(descriptions: Sequence[Description]) -> Files:
@@ -245,6 +313,9 @@ def _tables(ordered: Sequence[Description]) -> Tables:
     facts = {name: fact for description in ordered for name, fact in description.facts.items()}
     for place, fact in sorted(facts.items()):
         owner, _, name = place.partition(".")
+        if is_untyped(fact):
+            tables.untyped.setdefault(owner, []).append(name)
+            continue
         words = fact.split()
         if since[place] != ordered[0].version:
             tables.since[place] = since[place]
@@ -258,7 +329,8 @@ def _tables(ordered: Sequence[Description]) -> Tables:
             tables.messages.setdefault(owner, {})[name] = words[1]
             if len(words) > 2:
                 tables.groups.setdefault(owner, {})[name] = words[2]
-    used = {name for fact in facts.values() for name in re.findall(r"\b[A-Z]\w*", fact)}
+    kinds = (word for fact in facts.values() for word in fact.split()[:2])
+    used = {name for kind in kinds for name in re.findall(r"\b[A-Z]\w*", kind)}
     tables.messages = {name: tables.messages.get(name, {}) for name in sorted(used - tables.enums.keys())}
     _mark_nulls(tables)
     return tables
@@ -338,6 +410,7 @@ def _types_module(tables: Tables) -> str:
         parts.append("\n".join([f"{name}: TypeAlias = Literal[", *lines, "]", ""]))
     for name, fields in tables.messages.items():
         keys = {key: _annotation(kind) for key, kind in fields.items()}
+        keys |= dict.fromkeys(tables.untyped.get(name, ()), "Any")
         quoted = {key: json.dumps(annotation) for key, annotation in keys.items()}  # a type may be defined later
         base, definition = base_for_keywords(name, quoted, total=False)
         lines = [line(f"{key}: {keys[key]}", f"{name}.{key}") for key in keys if not iskeyword(key)]

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 
 from weaviate_codegen import messages
 from weaviate_codegen.diff import diff
-from weaviate_codegen.graphql.document import enum_values, merge, parent
-from weaviate_codegen.graphql.introspection import steps
+from weaviate_codegen.graphql.document import enum_values, merge
+from weaviate_codegen.graphql.introspection import parent, steps
 from weaviate_codegen.installed import newest_snapshot
 from weaviate_codegen.rest import openapi
 from weaviate_codegen.rest.names import name_operations

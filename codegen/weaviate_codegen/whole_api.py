@@ -14,6 +14,7 @@ from weaviate_codegen.graphql.history import document_at
 from weaviate_codegen.installed import shipped_folder, version_numbers
 from weaviate_codegen.messages import Description
 from weaviate_codegen.official_client import is_official_client
+from weaviate_codegen.omissions import omit
 from weaviate_codegen.output import header
 from weaviate_codegen.rest import generate as rest
 from weaviate_codegen.rest import openapi
@@ -52,7 +53,8 @@ def describe(url: str, access: Access, proto: Path | None) -> WholeApi:
 
     Servers do not publish their messages. They are read from `proto`, or from the installed snapshots if it is None.
     """
-    normalized, served = openapi.load_both(endpoint(url, openapi.SWAGGER), access, strict=False)
+    normalized, served = openapi.load_both(endpoint(url, openapi.SWAGGER), access)
+    normalized = rest.translatable(normalized, served)
     version = ".".join([*re.findall(r"\d+", normalized["info"]["version"].partition("-")[0]), "0"][:3])
     folder = shipped_folder()
     known, installed = all_documents(folder), descriptions_in(folder)
@@ -92,7 +94,8 @@ def _query_types(url: str, access: Access, known: Sequence[Document]) -> tuple[D
         nearest = document_at(error.version, known)
         note = f"Queries: the installed description of Weaviate {nearest.version}, because {error.message}."
         return replace(nearest, version=error.version), note
-    facts = document_at(found.version, known).facts | found.facts
+    installed = document_at(found.version, known).facts
+    facts = installed | document.with_known_types(found.facts, installed)
     return replace(found, facts=facts), "Queries: the server's GraphQL schema."
 
 
@@ -107,11 +110,15 @@ def _given_messages(proto: Path, version: str, installed: Description) -> Descri
     facts = messages.compile_files(proto, first).facts
     if "Search" not in facts:
         raise CodegenError("these message definitions have no method Search: are they Weaviate's?", proto)
+    for place, fact in installed.facts.items():
+        if messages.is_untyped(facts.get(place, "")):
+            omit(f"Used the installed type of {place}, in place of Any", CodegenError("the client needs it"))
+            facts = {**_members(installed.facts, fact), **facts, place: fact}
     taken = {_number(*item) for item in facts.items()}
     free = {place: fact for place, fact in installed.facts.items() if _number(place, fact) not in taken}
     if not is_official_client(proto):
-        replies = _types_in_replies(installed)
-        free = {place: fact for place, fact in free.items() if place.partition(".")[0] in replies}
+        replies = _members(installed.facts, "AggregateReply BatchObjectsReply SearchReply")
+        free = {place: fact for place, fact in free.items() if place in replies}
     return Description(first, {**free, **facts})
 
 
@@ -119,14 +126,15 @@ def _number(place: str, fact: str) -> tuple[str, str]:
     return place.partition(".")[0], fact.partition(" ")[0]
 
 
-def _types_in_replies(description: Description) -> set[str]:
-    found: set[str] = set()
-    more = {"AggregateReply", "BatchObjectsReply", "SearchReply"}
-    while more:
-        found |= more
-        facts = (fact for place, fact in description.facts.items() if place.partition(".")[0] in more)
-        more = set(re.findall(r"\b[A-Z]\w*", " ".join(facts))) - found
-    return found
+def _members(facts: Mapping[str, str], text: str) -> dict[str, str]:
+    """Return the facts about the types that a text names, and about all types inside of them."""
+    found: dict[str, str] = {}
+    while True:
+        types = set(re.findall(r"\b[A-Z]\w*", " ".join([text, *found.values()])))
+        more = {place: fact for place, fact in facts.items() if "." in place and place.partition(".")[0] in types}
+        if more == found:
+            return found
+        found = more
 
 
 def _within(older: Description, given: Description) -> Description:

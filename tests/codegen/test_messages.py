@@ -1,7 +1,11 @@
 """`weaviate-codegen messages`: descriptions of .proto files, the package made of them, and the checks in it."""
 
+import importlib
 import json
+import re
+import runpy
 import sys
+import typing
 
 import httpx2
 import pytest
@@ -105,40 +109,70 @@ def test_check_lists_what_differs_and_changes_nothing(tmp_path, capsys):
     assert kept.read_text() == "{}"
 
 
-FAILURES = {
-    "a syntax error": ({"service": "message {"}, "v1/weaviate.proto:3:9: Expected message name."),
-    "a type of protobuf's own": (
-        {
-            "base": 'import "google/protobuf/any.proto"; enum Level { A = 0; } message Value { google.protobuf.Any x = 1; }'
-        },
-        "the field x has the unsupported type .google.protobuf.Any",
-    ),
-    "a map of numbers": (
-        {"base": "enum Level { A = 0; } message Value { map<int32, string> names = 1; }"},
-        "the keys of the map names are TYPE_INT32",
-    ),
-    "names that are equal without dots": (
-        {"base": "enum Level { A = 0; } message Value { SearchRequestNothing x = 1; } message SearchRequestNothing {}"},
-        "would have the same name SearchRequestNothing",
-    ),
-}
-
-
 @pytest.mark.tools
-@pytest.mark.parametrize(("files", "reason"), FAILURES.values(), ids=FAILURES)
-def test_a_bad_source_gives_one_message_and_leaves_the_output_alone(tmp_path, capsys, files, reason):
+def test_a_bad_source_gives_one_message_and_leaves_the_output_alone(tmp_path, capsys):
     out = tmp_path / "my_messages"
     assert generate("--proto", proto(tmp_path), "--out", out) == 0
     before = {path.name: path.read_bytes() for path in out.iterdir()}
     capsys.readouterr()
 
-    assert generate("--proto", proto(tmp_path, **files), "--out", out) == 1
+    assert generate("--proto", proto(tmp_path, service="message {"), "--out", out) == 1
 
     message = capsys.readouterr().err
     assert message.startswith("weaviate-codegen messages: ")
-    assert reason in message
+    assert "v1/weaviate.proto:3:9: Expected message name." in message
     assert message.count("\n") == 1
     assert {path.name: path.read_bytes() for path in out.iterdir()} == before
+
+
+UNTYPED = {
+    "a type of protobuf's own": ("google.protobuf.Any", "the field x has the unsupported type .google.protobuf.Any"),
+    "another encoding": ("repeated sint32", "the field x has the unsupported type TYPE_SINT32"),
+    "a map of numbers": ("map<int32, string>", "the keys of the map x are TYPE_INT32"),
+    "a map of such values": ("map<string, fixed64>", "has the unsupported type TYPE_FIXED64"),
+    "a name in lowercase": ("lower", "the type .weaviate.v1.lower is not supported"),
+    "names that are equal without dots": ("SearchRequestNothing", "would have the same name SearchRequestNothing"),
+}
+OTHERS = 'import "google/protobuf/any.proto"; enum Level { A = 0; } message lower {} message SearchRequestNothing {}'
+
+
+@pytest.mark.tools
+@pytest.mark.parametrize(("type_", "reason"), UNTYPED.values(), ids=UNTYPED)
+def test_a_field_that_the_client_cannot_encode_is_any_and_is_named(tmp_path, capsys, type_, reason):
+    source = proto(tmp_path, base=f"{OTHERS} message Value {{ {type_} x = 1; bool y = 2; }}")
+
+    assert generate("--proto", source, "--out", tmp_path / "made") == 0
+
+    (line,) = (line for line in capsys.readouterr().err.splitlines() if "Typed Value.x as Any" in line)
+    assert reason in line
+    assert "class Value(TypedDict, total=False):\n    y: Bool\n    x: Any\n" in (tmp_path / "made/types.py").read_text()
+    assert runpy.run_path(tmp_path / "made" / "tables.py")["MESSAGES"]["Value"] == {"y": "bool"}
+    with pytest.raises(CodegenError, match=re.escape(reason)):
+        messages.compile_files(source, "1.39.0")
+
+
+@pytest.mark.tools
+def test_odd_methods_and_names_leave_the_rest_usable(tmp_path, capsys, monkeypatch):
+    base = """
+    import "google/protobuf/empty.proto";
+    service Idle {}
+    service More { rpc Ping(google.protobuf.Empty) returns (Value) {}; }
+    enum Level { A = 0; LESS = -1; }
+    message Mapping { map<string, string> names = 1; }
+    message Value { oneof None { Mapping mapping = 1; string from = 2; } string odd = 3 [json_name = "a-b"]; }
+    """
+    monkeypatch.syspath_prepend(tmp_path)
+
+    assert generate("--proto", proto(tmp_path, base=base), "--out", tmp_path / "odd_messages") == 0
+
+    assert capsys.readouterr().err.splitlines()[-2:] == [
+        "  Left out the method Ping: the type .google.protobuf.Empty is not supported",
+        "  Left out Value.odd: the field odd has the unsupported JSON name 'a-b'",
+    ]
+    made = importlib.import_module("odd_messages")
+    made.validation.check_message("Value", {"mapping": {"names": {"a": "b"}}})
+    assert typing.get_type_hints(made.types.Value) == {"from": str, "mapping": made.types.MappingMessage}
+    assert made.numbers.NUMBERS["Level"]["LESS"] == -1
 
 
 @pytest.mark.parametrize(

@@ -15,8 +15,9 @@ from weaviate_codegen.cli import main
 from weaviate_codegen.installed import version_numbers
 
 import weaviate
+from tests.support import newer_server as newer_server_module
 from tests.support.back_ends import NO_GRAPHQL
-from tests.support.newer_server import INSTALLED, SNAPSHOT, newer_server, protoc, write_proto
+from tests.support.newer_server import ADDITIONS, INSTALLED, SNAPSHOT, newer_server, protoc, write_proto
 from tests.support.servers import since
 from weaviate.exceptions import QueryTypeError, QueryValueError
 
@@ -163,6 +164,33 @@ def test_what_has_no_definitions_writes_nothing(newer, tmp_path, capsys, name):
 
     assert name in capsys.readouterr().err
     assert not (tmp_path / "api").exists()
+
+
+@pytest.mark.stress
+def test_a_client_works_with_a_package_that_lacks_parts(newer, tmp_path, capsys, monkeypatch):
+    served = newer_server_module.swagger()
+    served["paths"]["/meta"]["get"]["callbacks"] = {}
+    served["definitions"] |= {"Class": {"oneOf": []}, "Clash": {"properties": {"toDict": {}}}}
+    monkeypatch.setattr(newer_server_module, "swagger", lambda: served)
+    fields = {"SearchRequest.limit": "30 fixed32", "SearchRequest.drift": "92 sint32", "SearchReply.sum": "92 fixed64"}
+    proto = write_proto(tmp_path / "proto", INSTALLED | ADDITIONS | fields)
+
+    api = generated(newer.url, tmp_path / "partial_api", proto)
+
+    assert {
+        "Left out GET /meta",
+        "Left out Clash.toDict",
+        "Typed Class as Any",
+        "Typed SearchRequest.drift as Any, and the client can't send or read it",
+        "Used the installed type of SearchRequest.limit, in place of Any",
+    } <= {line.partition(":")[0].strip() for line in capsys.readouterr().err.splitlines()}
+    newer.reply = {"results": [found()]}
+    with weaviate.Client(newer.url, api=api) as client:
+        query = client.query.get("Article", ["title"]).with_limit(3).with_argument("ef", 5)
+        assert query.do() == {"data": {"Get": {"Article": [{"title": "Tides"}]}}}
+        assert (newer.messages[-1]["limit"], client.get_meta()["version"]) == (3, "1.99.2")
+        with pytest.raises(QueryValueError, match="no argument 'drift'"):
+            client.query.get("Article", ["title"]).with_argument("drift", 1)
 
 
 # The client

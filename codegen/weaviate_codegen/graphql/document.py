@@ -13,18 +13,21 @@ from typing import TYPE_CHECKING, Any, cast
 
 from graphql import get_introspection_query
 
-from weaviate_codegen.errors import CodegenError
+from weaviate_codegen import omissions
+from weaviate_codegen.errors import CodegenError, StatusError
 from weaviate_codegen.graphql.introspection import (
     CONDITIONS,
+    JSON,
     MODULES,
     Facts,
     Introspection,
     condition_of,
     conditional_root,
+    parent,
     parse,
-    require_same,
     shared_shape,
     steps,
+    united,
     version_in,
 )
 from weaviate_codegen.installed import version_numbers
@@ -60,7 +63,7 @@ class Document:
 
 
 class NoIntrospectionError(CodegenError):
-    """A server that can't describe its GraphQL schema: it has no classes, or GraphQL is off."""
+    """A server that can't describe its GraphQL schema: it has no classes, GraphQL is off, or its form is unknown."""
 
     def __init__(self, message: str, where: str, version: str) -> None:
         super().__init__(message, where)
@@ -76,15 +79,22 @@ def fetch(url: str, access: Access) -> Document:
     address = endpoint(url, "/v1/graphql")
     try:
         answer = post_json(address, {"query": get_introspection_query(descriptions=False)}, access)
-    except CodegenError as error:
+    except StatusError as error:
+        if error.status == 404:
+            raise NoIntrospectionError("this server has no GraphQL", address, version) from error
         # Clusters with namespaces answer 410.
-        if error.message.startswith(("the server answered 410", "the server answered 422")):
+        if error.status in {410, 422}:
             if "graphql api is " in error.message:
                 raise NoIntrospectionError("GraphQL is off on this server", address, version) from error
             if "no graphql provider" in error.message or "without classes" in error.message:  # the second: local mode
                 raise NoIntrospectionError("the server has no classes", address, version) from error
         raise
-    return from_introspection(parse(answer, address, version))
+    source = parse(answer, address, version)
+    try:
+        return from_introspection(source)
+    except CodegenError as error:
+        omissions.omit("Ignored the server's GraphQL schema", error)
+        raise NoIntrospectionError("the server's GraphQL schema has an unknown form", address, version) from error
 
 
 def from_introspection(source: Introspection) -> Document:
@@ -148,6 +158,7 @@ def _stored(content: dict[str, Any], where: str) -> Document:
     facts, names = content["facts"], content.get("names", {})
     if not (facts and _has_texts(facts) and _has_texts(names) and type(classes) is int and isinstance(version, str)):
         raise CodegenError("not a stored document: expected a version, a number of classes, and facts", where)
+    omissions.recall(content, where)
     return Document(version, classes, facts, where, names)
 
 
@@ -158,15 +169,14 @@ def _has_texts(value: object) -> bool:
 def unite(documents: Sequence[Document]) -> Document:
     """Combine the documents of one server version into one.
 
-    Raises an error if they differ in a fact that does not depend on a server's classes or modules.
+    A difference in a fact that does not depend on a server's classes or modules is reported to `omissions`.
     """
     first, *others = documents
     facts = dict(first.facts)
     for document in others:
-        require_same(
+        facts = united(
             facts, document.facts, f"this server differs from {first.where}", document.where, modules_differ=True
         )
-        facts |= document.facts
     classes = sum(document.classes for document in documents)
     names = dict(sorted(item for document in documents for item in document.names.items()))
     return Document(first.version, classes, dict(sorted(facts.items())), first.where, names)
@@ -209,6 +219,9 @@ def merge(documents: Sequence[Document], known: Sequence[Document] = ()) -> Merg
         for version, group in groupby(sorted(documents, key=_order), key=lambda document: document.version)
     }
     newest = max(map(_order, documents))
+    for version, facts in by_version.items():
+        older = [document.facts for document in known if _order(document) <= version_numbers(version)]
+        by_version[version] = with_known_types(facts, older[-1] if older else {})
     for document in known:
         if _order(document) <= newest:
             by_version[document.version] = document.facts | by_version.get(document.version, {})
@@ -216,6 +229,16 @@ def merge(documents: Sequence[Document], known: Sequence[Document] = ()) -> Merg
     by_version = {version: by_version[version] for version in versions}
     paths = sorted(set[str]().union(*by_version.values()))
     return Merged({path: _fact(path, by_version) for path in paths}, tuple(versions))
+
+
+def with_known_types(facts: Facts, known: Facts) -> Facts:
+    """Return `facts` with the known types of the paths that could not be translated. The client relies on them."""
+    result = dict(facts)
+    for path, type_ in facts.items():
+        if type_ == JSON and known.get(path, JSON) != JSON:
+            omissions.omit(f"Used the installed type of {path}, in place of Any", CodegenError("the client needs it"))
+            result |= {below: known[below] for below in known if f"{below}.".startswith(f"{path}.")}
+    return result
 
 
 def _order(document: Document) -> tuple[int, ...]:
@@ -234,8 +257,8 @@ def _fact(path: str, by_version: Mapping[str, Facts]) -> Fact:
             types[version] = type_
             last = _ENUM.sub("<>", type_)
     newest = list(types.values())[-1]
-    if values:
-        newest = with_values(newest, values)
+    values = values if _ENUM.search(newest) else {}
+    newest = with_values(newest, values)
     return Fact(
         newest,
         since=next(iter(present)),
@@ -295,8 +318,3 @@ class Tree:
 def is_input(path: str) -> bool:
     """Return True if the path is an argument, or below one."""
     return "(" in path or path.partition(".")[0] in _ROOTS_OF_ARGUMENTS - {path}
-
-
-def parent(path: str) -> str:
-    """Return the path above: the object of a field, or the field of an argument."""
-    return path[: -len(steps(path)[-1])].removesuffix(".")

@@ -9,7 +9,8 @@ import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from weaviate_codegen.graphql.document import Document, enum_values, parent, with_values
+from weaviate_codegen.graphql.document import Document, enum_values, with_values
+from weaviate_codegen.graphql.introspection import parent
 from weaviate_codegen.installed import version_numbers
 
 if TYPE_CHECKING:

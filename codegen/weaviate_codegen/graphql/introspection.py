@@ -17,6 +17,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate_codegen.errors import CodegenError
+from weaviate_codegen.omissions import omit
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -28,7 +29,7 @@ ANY_NAME = "*"
 """The wildcard in a path for a name that users choose: a property or a named vector."""
 
 JSON = "Json"
-"""The type that accepts any value. It is used for the maps and structs of messages, which have no GraphQL type."""
+"""The type that accepts any value: for the maps and structs of messages, and for what can't be translated."""
 
 _BUILT_IN = frozenset({"Boolean", "Float", "ID", "Int", "String"})
 _OF_EVERY_CLASS = frozenset({"groupedBy", "meta"})
@@ -74,8 +75,8 @@ PROPERTY_KINDS = {
 }
 """The kinds of properties in `Aggregate`, by a field that identifies them. The first matching entry wins."""
 
-# An introspection cannot say why only some classes or servers have something. Differences that are not listed here stop
-# the run.
+# An introspection cannot say why only some classes or servers have something. Differences that are not listed here are
+# omissions.
 CONDITIONS = {
     "Aggregate.tenant": "multi-tenancy",
     "Explore": "at most one vectorizer",
@@ -161,47 +162,71 @@ def steps(path: str) -> list[str]:
     return re.findall(r"\([^)]*\)|[^.(]+", path)
 
 
+def parent(path: str) -> str:
+    """Return the path above: the object of a field, or the field of an argument."""
+    return path[: -len(steps(path)[-1])].removesuffix(".")
+
+
 def shared_shape(source: Introspection) -> tuple[Facts, dict[str, str], int]:
     """Return the facts that hold for all classes of a server, the names of their types, and the number of classes."""
     get, aggregate = _classes(source, "Get"), _classes(source, "Aggregate")
-    if not get or get.keys() != aggregate.keys():
-        raise CodegenError(
-            "not the introspection of a Weaviate server: Get and Aggregate differ in classes", source.where
-        )
+    classes = sorted(get.keys() & aggregate.keys())
+    if not classes:
+        raise CodegenError("not the introspection of a Weaviate server: Get and Aggregate share no class", source.where)
+    for name in sorted(get.keys() ^ aggregate.keys()):
+        omit(f"Ignored the class {name}", CodegenError("Get and Aggregate differ in classes", source.where))
     walk = _Walk(source)
     shared: Facts = {}
-    for name in sorted(get):
+    for name in classes:
         shape: Facts = {}
         for path, type_ in walk.of_class(name, get[name], aggregate[name]):
-            if shape.setdefault(path, type_) != type_:
-                raise CodegenError(f"class {name} has two shapes of {path}: {shape[path]} and {type_}", source.where)
-        if shared:
-            require_same(shared, shape, f"class {name} differs from the classes before it", source.where)
-        shared |= shape
+            if shape.setdefault(path, type_) not in {type_, JSON}:
+                reason = f"class {name} has two shapes of {path}: {shape[path]} and {type_}"
+                shape[path] = untyped(path, CodegenError(reason, source.where))
+        difference = f"class {name} differs from the classes before it"
+        shared = united(shared or shape, shape, difference, source.where)
     shared |= walk.of_explore()
-    return dict(sorted(shared.items())), walk.names(), len(get)
+    return dict(sorted(shared.items())), walk.names(), len(classes)
 
 
-def require_same(one: Facts, other: Facts, message: str, where: str, *, modules_differ: bool = False) -> None:
-    """Raise an error if two sets of facts differ.
+def untyped(path: str, reason: CodegenError) -> str:
+    """Report that the type at `path` can't be translated, and return the type that takes its place."""
+    omit(f"Typed {path} as Any", reason)
+    return JSON
+
+
+def united(one: Facts, other: Facts, message: str, where: str, *, modules_differ: bool = False) -> Facts:
+    """Return the facts of both sides, and report their differences to `omissions`. A path with two types gets `JSON`.
 
     One side may lack an entry of `CONDITIONS` with all paths below it. With `modules_differ`, it may also lack single
     paths below an entry that depends on modules.
     """
+    facts: Facts = {}
+    below_untyped: list[str] = []
+    partial: set[str] = set()
     for path in sorted(one.keys() | other.keys()):
-        mine, theirs = one.get(path), other.get(path)
-        if mine == theirs:
+        if path.startswith(tuple(below_untyped)):
             continue
-        if mine is None or theirs is None:
-            lacking = one if mine is None else other
-            root = conditional_root(path)
-            if root is not None and (root not in lacking or (modules_differ and condition_of(path) == MODULES)):
-                continue
-        raise CodegenError(
-            f"{message}: {path} is {theirs or 'missing'}, before it was {mine or 'missing'}. If only some classes have "
-            "it, add it to CONDITIONS in graphql/introspection.py",
-            where,
-        )
+        mine, theirs = one.get(path), other.get(path)
+        facts[path] = mine or other[path]
+        if mine not in {theirs, JSON}:
+            reason = f"{message}: {path} is {theirs or 'missing'}, before it was {mine or 'missing'}"
+            if mine and theirs:
+                facts[path] = untyped(path, CodegenError(reason, where))
+            elif not _may_lack(other if mine else one, path, modules_differ=modules_differ):
+                partial.add(path)
+                if parent(path) not in partial:
+                    error = CodegenError(reason, where)
+                    error.add_note("If only some classes have it, add it to CONDITIONS in graphql/introspection.py")
+                    omit(f"Allowed {path} for all classes", error)
+        if facts[path] == JSON:
+            below_untyped.append(f"{path}.")
+    return facts
+
+
+def _may_lack(facts: Facts, path: str, *, modules_differ: bool) -> bool:
+    root = conditional_root(path)
+    return root is not None and (root not in facts or (modules_differ and CONDITIONS[root] == MODULES))
 
 
 def _classes(source: Introspection, root: str) -> dict[str, Json]:
@@ -233,7 +258,8 @@ def _named(reference: Json) -> tuple[str, str]:
 class _Walk:
     """Walks the types of an introspection, yields facts as (path, type), and collects the server's type names.
 
-    In the methods, `above` maps the names of the enclosing types to their paths, to detect recursive types.
+    In the methods, `above` has the names of the enclosing types, to detect recursive types. For inputs, it has their
+    paths too.
     """
 
     def __init__(self, source: Introspection) -> None:
@@ -266,8 +292,8 @@ class _Walk:
         for field in self._fields(aggregate["type"]):
             if field["name"] in _OF_EVERY_CLASS:
                 yield from self._result(f"AggregateResult.{field['name']}", field)
-            else:
-                yield from self._of_user(f"AggregateProperty.{self._kind(field)}", field)
+            elif kind := self._kind(field):
+                yield from self._of_user(f"AggregateProperty.{kind}", field)
 
     def of_explore(self) -> Iterator[tuple[str, str]]:
         """Yield the facts about `Explore`, if the server has it."""
@@ -311,15 +337,16 @@ class _Walk:
             self._readings[path] = self._readings.get(path, readings) & readings
         return self._source.type(name)
 
-    def _kind(self, field: Json) -> str:
+    def _kind(self, field: Json) -> str | None:
         names = {entry["name"] for entry in self._fields(field["type"])}
         for name, kind in PROPERTY_KINDS.items():
             if name in names:
                 return kind
-        raise CodegenError(
-            f"the aggregated property {field['name']} is of an unknown kind with the fields {', '.join(sorted(names))}",
-            self._source.where,
+        reason = (
+            f"the aggregated property {field['name']} is of an unknown kind with the fields {', '.join(sorted(names))}"
         )
+        omit(f"Left out the metrics of {field['name']}", CodegenError(reason, self._source.where))
+        return None
 
     def _fields(self, reference: Json) -> list[Json]:
         return sorted(self._source.type(_named(reference)[1])["fields"] or (), key=_name)
@@ -336,13 +363,15 @@ class _Walk:
         for field in sorted(type_.get("inputFields") or (), key=_name):
             yield from self._input(f"{path}.{field['name']}", field["type"], {**above, name: path})
 
-    def _result(self, path: str, field: Json) -> Iterator[tuple[str, str]]:
+    def _result(self, path: str, field: Json, above: tuple[str, ...] = ()) -> Iterator[tuple[str, str]]:
         for argument in sorted(field["args"], key=_name):
             yield from self._input(f"{path}({argument['name']})", argument["type"], {})
         text, name = _named(field["type"])
         type_ = self._type(path, name)
-        if type_["kind"] == "UNION":
-            raise CodegenError(f"{path} is a union, which is only supported for properties", self._source.where)
+        if type_["kind"] == "UNION" or name in above:
+            problem = "contains its own type" if name in above else "is a union, which is only supported for properties"
+            yield path, untyped(path, CodegenError(f"{path} {problem}", self._source.where))
+            return
         yield path, text.replace("%", self._leaf(type_) or "{}")
         fields = self._fields(field["type"])
         if any(entry["name"] == "_additional" for entry in fields):
@@ -352,7 +381,7 @@ class _Walk:
             if path == "_additional.vectors":
                 yield from self._of_user(f"{path}.{ANY_NAME}", entry)
             else:
-                yield from self._result(f"{path}.{entry['name']}", entry)
+                yield from self._result(f"{path}.{entry['name']}", entry, (*above, name))
 
     def _leaf(self, type_: Json) -> str | None:
         if type_["kind"] == "ENUM":

@@ -9,11 +9,11 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
+from itertools import count
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.errors import CodegenError
-from weaviate_codegen.graphql.document import parent
-from weaviate_codegen.graphql.introspection import steps
+from weaviate_codegen.graphql.introspection import JSON, parent, steps, untyped
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -50,6 +50,11 @@ _SCALARS = {
 """The custom scalars by the fields that take them: a name, and the accepted types, which introspections lack."""
 
 _ROOTS = ("Get", "Aggregate", "Explore", "_additional")
+_TAKEN = frozenset({"Any", "Array", "Boolean", "False", "Float", "ID", "Int", JSON, "Literal", "Mapping", "None",
+                    "Protocol", "Required", "Sequence", "String", "True", "TypeAlias", "TypedDict", "UUID",
+                    *(name for name, _ in _SCALARS.values())})  # fmt: skip
+"""The names that mean something else in the tables or in `types.py`."""
+
 NAMED_TYPE = re.compile(r"\{\}|<.*>|scalar|\^[^\]!]*")
 
 
@@ -107,23 +112,23 @@ class Naming:
     def _named(self, path: str, text: str) -> str:
         if text == "scalar":
             return scalar_name(path)
-        return self._name_of[text[1:] if text.startswith("^") else path]
+        # A result has no name, and neither has the type that a path had in an older version.
+        return self._name_of.get(text[1:] if text.startswith("^") else path, JSON)
 
     def _give_name(self, paths: list[str]) -> None:
         """Name the type that `paths` share, with the first candidate of the first path that is not taken."""
-        for candidate in _candidates(paths[0]):
-            if candidate not in self._members:
-                self._members[candidate] = paths
-                self._name_of |= dict.fromkeys(paths, candidate)
-                return
-        raise CodegenError(f"no free name for the type of {paths[0]}: add its field to _JOBS in graphql/naming.py")
+        name = next(each for each in _candidates(paths[0]) if each not in self._members and each not in _TAKEN)
+        self._members[name] = paths
+        self._name_of |= dict.fromkeys(paths, name)
 
 
 def scalar_name(path: str) -> str:
     """Return the name of the custom scalar at `path`."""
     field = steps(path)[-1]
     if field not in _SCALARS:
-        raise CodegenError(f"{path} has a custom scalar type: add its field to _SCALARS in graphql/naming.py")
+        error = CodegenError(f"{path} has a custom scalar type")
+        error.add_note("Add its field to _SCALARS in graphql/naming.py")
+        return untyped(path, error)
     return _SCALARS[field][0]
 
 
@@ -150,7 +155,7 @@ def _shape(tree: Tree, path: str, group: Mapping[str, int]) -> tuple[object, ...
         type_ = tree.facts[below].type
         repeated = re.search(r"\^([^\]!]*)", type_)
         of = group.get(repeated[1] if repeated else below)
-        found.append((field, NAMED_TYPE.sub("", type_), scalar_name(below) if "scalar" in type_ else of))
+        found.append((field, NAMED_TYPE.sub("", type_), scalar_name(below) if type_.strip("[]!") == "scalar" else of))
     return tuple(found)
 
 
@@ -175,6 +180,9 @@ def _candidates(path: str) -> Iterator[str]:
     yield prefix + job
     yield _pascal(owner) + job
     yield prefix + _pascal(owner) + job
+    whole = "".join(_pascal(step.strip("(_*)")) for step in steps(path))
+    yield whole
+    yield from (f"{whole}{number}" for number in count(2))
 
 
 def _preference(path: str) -> tuple[int, int, str]:
@@ -183,8 +191,8 @@ def _preference(path: str) -> tuple[int, int, str]:
     A type is named after its first path in this order. If two types compete for a name, the earlier one gets it.
     """
     parts = steps(path)
-    return _ROOTS.index(parts[0]), len(parts), path
+    return (*_ROOTS, parts[0]).index(parts[0]), len(parts), path
 
 
 def _pascal(name: str) -> str:
-    return name[0].upper() + name[1:]
+    return name[:1].upper() + name[1:]

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.graphql.arguments_stub import arguments_stub
-from weaviate_codegen.graphql.document import Tree, merge, parent
-from weaviate_codegen.graphql.introspection import BY_PROPERTY, PROPERTY_KINDS, steps
+from weaviate_codegen.graphql.document import Tree, merge
+from weaviate_codegen.graphql.introspection import BY_PROPERTY, PROPERTY_KINDS, parent, steps
 from weaviate_codegen.graphql.naming import Naming
 from weaviate_codegen.graphql.types_module import types_module
 from weaviate_codegen.output import braces, constant, header, strings, table

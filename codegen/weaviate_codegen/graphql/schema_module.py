@@ -10,7 +10,7 @@ import re
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
-from weaviate_codegen.graphql.document import enum_values, parent
+from weaviate_codegen.graphql.document import enum_values
 from weaviate_codegen.graphql.history import ARRIVALS, document_at
 from weaviate_codegen.graphql.introspection import (
     ANY_NAME,
@@ -20,6 +20,7 @@ from weaviate_codegen.graphql.introspection import (
     MODULE_ARGUMENTS,
     MODULE_FIELDS,
     MODULES,
+    parent,
     steps,
 )
 from weaviate_codegen.graphql.naming import NAMED_TYPE, scalar_name

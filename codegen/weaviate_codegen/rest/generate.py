@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import copy
 import io
+import re
 import tempfile
 from collections import Counter
 from contextlib import redirect_stdout
+from dataclasses import dataclass
 from functools import partial
 from importlib import metadata
 from itertools import product
@@ -18,18 +20,22 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.version import install_command
 from weaviate_codegen.errors import CodegenError
+from weaviate_codegen.installed import newest_snapshot
 from weaviate_codegen.output import Files, format_folder, header, read_tree
-from weaviate_codegen.rest.names import check_properties, name_operations, pascal_case
-from weaviate_codegen.rest.openapi import schemas
+from weaviate_codegen.rest.names import name_operations, pascal_case
+from weaviate_codegen.rest.openapi import load, operations, resolve, schemas
 from weaviate_codegen.rest.plain_json import plain_json_modules
+from weaviate_codegen.rest.pruning import pruned
 from weaviate_codegen.rest.summaries import summary
+from weaviate_codegen.rest.swagger import LIMITS
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
+    from collections.abc import Callable, Mapping
 
     from openapi_python_client import Project
+    from openapi_python_client.config import Config
+    from openapi_python_client.parser import GeneratorData
     from openapi_python_client.parser.errors import GeneratorError
-    from openapi_python_client.parser.openapi import Endpoint
 
     from weaviate_codegen.rest.names import OperationName
     from weaviate_codegen.rest.view import OperationView
@@ -46,7 +52,27 @@ _UNUSED = ("client.py", "errors.py")
 _RESERVED = (
     *("Any", "Iterator", "Literal", "Mapping", "Self", "Sequence"),
     *("Model", "Operation", "QueryValue", "Transport", "Unset"),
+    *("Iterable", "LiteralString", "Protocol", "TypeAlias", "TypedDict", "TypeVar", "UNSET"),
+    *("AsyncTransport", "BuiltDict", "COMPUTED", "Computed", "Either", "Or", "Unpacked"),
 )
+
+
+@dataclass(frozen=True, slots=True)
+class _Translation:
+    """What the templates need, and the modules that have no template."""
+
+    data: GeneratorData
+    views: list[OperationView]
+    plain_modules: Files
+
+
+def translatable(document: Json, described: Mapping[str, Any] | None = None) -> Json:
+    """Return a normalized document without the parts that `generate` would refuse, and report them to `omissions`.
+
+    `described` is the server's original document, if `generate` will take the docstrings of fields from it.
+    """
+    check_tools()
+    return pruned(document, load(str(newest_snapshot("openapi"))), partial(_translate, described=described))
 
 
 def generate(
@@ -63,29 +89,25 @@ def generate(
     installed REST package instead of defining its own.
     """
     check_tools()
-    names = name_operations(document)
-    check_properties(document)
-    version: str = document["info"]["version"]
-    prepared = _prepare(document, names)
-    if documents_fields:
-        _add_descriptions(prepared, served or {}, names)
+    from openapi_python_client import Project
+
+    translation = _translate(document, served if documents_fields else None)
     with tempfile.TemporaryDirectory(prefix="weaviate-codegen-") as folder:
         package = Path(folder) / "package"
-        project = _project(prepared, package)
+        project = Project(openapi=translation.data, config=_config(package), custom_template_path=_TEMPLATES)
         cast("Json", project.env.globals).update(
             summary=partial(summary, served=served or {}), shares_unset=shares_unset
         )
-        views = _views(project, names)
-        _build(project, views, version)
-        _extra_modules(project, list(views.values()))
+        _build(project, document["info"]["version"])
+        _extra_modules(project, translation.views)
         format_folder(package)
         files = read_tree(package)
     for name in _UNUSED:
         del files[name]
     start = header("rest").encode()
     files = {name: start + (b"\n" + content if content else b"") for name, content in files.items()}
-    files |= {"py.typed": b"", **plain_json_modules(document)}
-    _verify(files, views.values())
+    files |= {"py.typed": b"", **translation.plain_modules}
+    _compile(files)
     return files
 
 
@@ -110,13 +132,38 @@ def _minor(version: str) -> list[int]:
     return [int(part) for part in version.split(".")[:2]]
 
 
+def _translate(document: Mapping[str, Any], described: Mapping[str, Any] | None) -> _Translation:
+    """Do all that can fail because of a document's content, without writing a file."""
+    from weaviate_codegen.rest.view import model_view, operation_view
+
+    names = {name.pointer: name for name in name_operations(document)}
+    prepared = _prepare(document, tuple(names.values()))
+    if described:
+        _add_descriptions(prepared, described, tuple(names.values()))
+    data = _parse(prepared)
+    views = [
+        operation_view(endpoint, names[endpoint.summary.get_untrusted_value()])
+        for collection in data.endpoint_collections_by_tag.values()
+        for endpoint in collection.endpoints
+    ]
+    data.endpoint_collections_by_tag.clear()  # `_extra_modules` writes the operations, under our names
+    for model in data.models:
+        model_view(model)
+    _check_classes(data, {name.tag for name in names.values()})
+    plain_modules = plain_json_modules(document)
+    _compile(plain_modules)
+    return _Translation(data, views, plain_modules)
+
+
 def _prepare(document: Mapping[str, Any], names: tuple[OperationName, ...]) -> Json:
     """Return a copy of the document, adjusted for openapi-python-client.
 
     String formats are removed, because dates and UUIDs stay strings. Nullable properties become optional, because the
-    templates treat null as a missing property. Operations and tags get the names that they have in the package.
+    templates treat null as a missing property. What the templates don't use is removed too.
     """
+    _refuse_circular_aliases(document)
     prepared = copy.deepcopy(dict(document))
+    prepared.pop("security", None)
     found = [schema for _, schema in schemas(prepared)]
     for schema in found:
         properties = schema.get("properties", {})
@@ -124,14 +171,34 @@ def _prepare(document: Mapping[str, Any], names: tuple[OperationName, ...]) -> J
             required = [name for name in schema["required"] if not properties.get(name, {}).get("nullable")]
             schema["required"] = required
     for schema in found:
-        schema.pop("nullable", None)
+        for key in ("nullable", *LIMITS):
+            schema.pop(key, None)
         if schema.get("type") == "string":
             schema.pop("format", None)
     for name in names:
         operation = prepared["paths"][name.path][name.method.lower()]
         operation["operationId"] = name.module
         operation["tags"] = [name.tag]
+        operation["summary"] = name.pointer  # the only value that openapi-python-client leaves as it is
+        operation.pop("security", None)
+    for at, _, _, operation in operations(prepared):
+        parameters = operation.get("parameters", ())
+        operation["parameters"] = [
+            resolve(prepared, item["$ref"], at) if "$ref" in item else item for item in parameters
+        ]
+    prepared["components"] = {"schemas": prepared["components"]["schemas"]}
     return prepared
+
+
+def _refuse_circular_aliases(document: Mapping[str, Any]) -> None:
+    """Raise an error if models only refer to each other. openapi-python-client would never return."""
+    for name, schema in document["components"]["schemas"].items():
+        seen: set[str] = set()
+        while reference := schema.get("$ref"):
+            if reference in seen:
+                raise CodegenError(f"the references of {name} go in a circle")
+            seen.add(reference)
+            schema = resolve(document, reference, "")  # noqa: PLW2901
 
 
 def _add_descriptions(prepared: Json, served: Mapping[str, Any], names: tuple[OperationName, ...]) -> None:
@@ -146,7 +213,10 @@ def _add_descriptions(prepared: Json, served: Mapping[str, Any], names: tuple[Op
             _describe(content["schema"], body)
 
 
-def _describe(schema: Json, source: Mapping[str, Any]) -> None:
+def _describe(schema: Json, source: Any) -> None:
+    if not isinstance(source, dict):  # typed as `Any`
+        return
+    source = cast("Json", source)
     if isinstance(source.get("description"), str):
         if "$ref" in schema:  # a reference can't have other keys
             schema["allOf"] = [{"$ref": schema.pop("$ref")}]
@@ -159,11 +229,8 @@ def _describe(schema: Json, source: Mapping[str, Any]) -> None:
         _describe(schema["items"], source.get("items", {}))
 
 
-def _project(document: Json, package: Path) -> Project:
-    from openapi_python_client import Project
+def _config(package: Path) -> Config:
     from openapi_python_client.config import ClassOverride, Config, ConfigFile, MetaType
-    from openapi_python_client.parser import GeneratorData
-    from openapi_python_client.parser.errors import GeneratorError
 
     settings = ConfigFile(
         literal_enums=True,
@@ -173,44 +240,49 @@ def _project(document: Json, package: Path) -> Project:
             for name in _RESERVED
         },
     )
-    config = Config.from_sources(settings, MetaType.NONE, package, "utf-8", overwrite=False, output_path=package)
-    data = GeneratorData.from_dict(document, config=config)
+    return Config.from_sources(settings, MetaType.NONE, package, "utf-8", overwrite=False, output_path=package)
+
+
+def _parse(document: Json) -> GeneratorData:
+    """Read a document with openapi-python-client. Its warnings are errors, because something would be missing."""
+    from openapi_python_client.parser import GeneratorData
+    from openapi_python_client.parser.errors import GeneratorError
+
+    data = GeneratorData.from_dict(document, config=_config(Path()))
     if isinstance(data, GeneratorError):
         raise CodegenError(f"openapi-python-client cannot read the document: {_text(data)}")
-    return Project(openapi=data, config=config, custom_template_path=_TEMPLATES)
+    collections = data.endpoint_collections_by_tag.values()
+    if errors := [*data.errors, *(error for collection in collections for error in collection.parse_errors)]:
+        raise CodegenError(f"openapi-python-client: {_text(errors[0])}")
+    return data
 
 
 def _text(error: GeneratorError) -> str:
-    return " - ".join(" ".join(part.split()) for part in (error.header, error.detail) if part)
+    detail = (error.detail or "").partition("\n\nFailure to process")[0]  # a list of models that we keep
+    detail = re.sub(r" for status code <.*?>", "", detail)  # the `repr` of an object, with its address
+    return " - ".join(" ".join(part.split()) for part in (error.header, detail) if part)
 
 
-def _views(project: Project, names: tuple[OperationName, ...]) -> dict[str, OperationView]:
-    """Return the template data of each operation by its JSON pointer."""
-    from weaviate_codegen.rest.view import operation_view
+def _check_classes(data: GeneratorData, tags: set[str]) -> None:
+    """Raise an error if a class has no usable name, or if two classes or their modules have the same name."""
+    classes = [item.class_info for item in [*data.models, *data.enums]]
+    facades = [f"{prefix}{pascal_case(tag)}Api" for tag in ("rest", *sorted(tags)) for prefix in ("", "Async")]
+    names = [*facades, *(name for item in classes for name in (item.name, item.module_name))]
+    for name, count in Counter(names).items():
+        if not (name.isascii() and name.isidentifier()):
+            raise CodegenError(f"{name!r} can't be the name of a class or a module")
+        if count > 1:
+            raise CodegenError(f"two classes or modules would both be called {name}")
 
-    by_module = {(name.tag, name.module): name for name in names}
-    return {
-        name.pointer: operation_view(endpoint, name)
-        for collection in project.openapi.endpoint_collections_by_tag.values()
-        for endpoint in collection.endpoints
-        for name in [by_module[collection.tag, endpoint.name]]
-    }
 
-
-def _build(project: Project, views: Mapping[str, OperationView], version: str) -> None:
-    """Render all templates. A warning of openapi-python-client is an error, because something would be missing."""
+def _build(project: Project, version: str) -> None:
+    """Render the models, and the other modules that openapi-python-client has a place for."""
     from weaviate_codegen.rest.view import model_view
-
-    shown = {(view.name.tag, view.name.module): view for view in views.values()}
-
-    def operation_view(endpoint: Endpoint) -> OperationView:
-        return shown[endpoint.tags[0], endpoint.name]
 
     classes = [item.class_info for item in [*project.openapi.models, *project.openapi.enums]]
     known = cast("Json", project.env.globals)
     known |= {
         "model_view": model_view,
-        "operation_view": operation_view,
         "spec_version": version,
         "classes": sorted((item.module_name, item.name) for item in classes),
     }
@@ -223,10 +295,15 @@ def _build(project: Project, views: Mapping[str, OperationView], version: str) -
 def _extra_modules(project: Project, views: list[OperationView]) -> None:
     """Render the modules that openapi-python-client does not generate.
 
-    These are `operation.py`, `operations.py`, the stubs for checked request bodies, and the facades.
+    These are the modules of the operations, `operation.py`, `operations.py`, the stubs for checked request bodies,
+    and the facades.
     """
     from weaviate_codegen.rest.checked_bodies import CheckedBodies
 
+    for tag in {view.name.tag for view in views}:
+        _render(project, "endpoint_init.py", f"api/{tag}/__init__.py")
+    for view in views:
+        _render(project, "endpoint_module.py", f"api/{view.name.tag}/{view.name.module}.py", view=view)
     checked = CheckedBodies(project.openapi.models, views)
     _render(project, "checked.pyi", "checked.pyi", tags=checked.tags, dicts=checked.dicts)
     _render(project, "computed_body.pyi", "computed_body.pyi")
@@ -268,14 +345,8 @@ def _render(project: Project, template: str, name: str, **values: object) -> Non
     path.write_text(project.env.get_template(f"{template}.jinja").render(**values), encoding="utf-8")
 
 
-def _verify(files: Mapping[str, bytes], views: Iterable[OperationView]) -> None:
-    """Raise an error unless there is one module for each operation and all modules are valid Python."""
-    expected = {f"api/{view.name.tag}/{view.name.module}.py": view.name.pointer for view in views}
-    found = {name for name in files if name.startswith("api/") and not name.endswith("/__init__.py")}
-    for name in sorted(expected.keys() - found):
-        raise CodegenError(f"openapi-python-client did not generate {name}", expected[name])
-    for name in sorted(found - expected.keys()):
-        raise CodegenError(f"openapi-python-client generated {name}, which belongs to no operation")
+def _compile(files: Mapping[str, bytes]) -> None:
+    """Raise an error unless all modules are valid Python."""
     for name, content in files.items():
         if name.endswith((".py", ".pyi")):
             try:

@@ -9,8 +9,8 @@ from collections import Counter
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from weaviate_codegen.errors import CodegenError, pointer
-from weaviate_codegen.rest.openapi import operations, schemas
+from weaviate_codegen.errors import CodegenError
+from weaviate_codegen.rest.openapi import operations
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -19,9 +19,8 @@ _WORD = re.compile(r"[A-Z]{2,}s(?![a-z])|[A-Z]+(?![a-z])[0-9]*|[A-Z]?[a-z][a-z0-
 """Matches one word of a name. Trailing digits and a plural "s" are part of the word: BM25, text2vec, UUIDs."""
 _ID = re.compile(r"[\w.-]+", re.ASCII)
 _PATH = re.compile(r"/([\w.~:-]+|\{\w+\}|/)*", re.ASCII)
-# Builtin types that methods must not hide from the annotations of their class. `list` is handled by the template.
-_TAKEN = frozenset({"str", "int", "float", "bool", "dict"})
-_MEMBERS = frozenset({"additional_properties", "from_dict", "to_dict"})
+# Names that methods must not hide from the rest of their class. `list` is handled by the template.
+_TAKEN = frozenset({"str", "int", "float", "bool", "dict", "cached_property", "overload"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,8 +50,9 @@ def snake_case(text: str) -> str:
 
 
 def pascal_case(text: str) -> str:
-    """Return a class name: `distributed_tasks` becomes DistributedTasks."""
-    return "".join(word.capitalize() for word in _WORD.findall(text))
+    """Return the class name of a tag: `distributed_tasks` becomes DistributedTasks."""
+    name = "".join(word.capitalize() for word in _WORD.findall(text))
+    return name if name.isidentifier() else f"Tag{name}"
 
 
 def name_operations(document: Mapping[str, Any]) -> tuple[OperationName, ...]:
@@ -83,21 +83,6 @@ def name_operations(document: Mapping[str, Any]) -> tuple[OperationName, ...]:
     _unique(names, ((name.tag, name.module) for name in names))
     _unique(names, ((name.tag, name.function) for name in names))
     return tuple(names)
-
-
-def check_properties(document: Mapping[str, Any]) -> None:
-    """Raise an error if the name of a property is taken by a method of the models, or needs escapes in source code."""
-    for at, schema in schemas(document):
-        for name in schema.get("properties", {}):
-            place = pointer(at, "properties", name)
-            if snake_case(name) in _MEMBERS:
-                raise CodegenError(
-                    f"the property {name!r} would replace the method {snake_case(name)!r} of the model", place
-                )
-            if not name.isprintable() or '"' in name or "\\" in name:
-                raise CodegenError(
-                    f"the name of the property {name!r} needs escapes, which the templates do not have", place
-                )
 
 
 def _short(identifier: str, tag: str) -> str:

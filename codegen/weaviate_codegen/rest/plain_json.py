@@ -6,7 +6,7 @@ import json
 from typing import TYPE_CHECKING, Any
 
 from weaviate_codegen.output import braces, constant, header
-from weaviate_codegen.rest.dict_types import dict_type_modules
+from weaviate_codegen.rest.dict_types import dict_type_modules, type_name
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -55,7 +55,7 @@ def _definitions(schemas: Json) -> str:
         for key, schema in schemas[name]["properties"].items():
             annotation = _annotation(schema, schemas, names)
             keys[key] = f"Required[{annotation}]" if key in _REQUIRED.get(name, ()) else annotation
-        ours = _RENAMED.get(name, name)
+        ours = _RENAMED.get(name) or type_name(name)
         parts.append(f'{ours} = TypedDict(\n    "{ours}",\n    {braces(keys, 1)},\n    total=False,\n)\n')
     return "\n".join(parts)
 
@@ -63,12 +63,14 @@ def _definitions(schemas: Json) -> str:
 def _annotation(schema: Json, schemas: Json, names: list[str]) -> str:
     """Return the Python type of a schema, and add the objects that it refers to to `names`."""
     if name := _reference(schema):
-        if "properties" not in schemas[name] or not name.isidentifier():
+        if "properties" not in schemas[name]:
             return _annotation(schemas[name], schemas, names)
         if name not in names:
             names.append(name)
         # With the second type, a property may also be a plain dict in a variable.
-        return json.dumps(_RENAMED.get(name, name) + (" | Mapping[Any, Any]" if name == "Property" else ""))
+        return json.dumps(
+            (_RENAMED.get(name) or type_name(name)) + (" | Mapping[Any, Any]" if name == "Property" else "")
+        )
     if "enum" in schema:
         return f"Literal{json.dumps(schema['enum'])}"
     if "items" in schema:

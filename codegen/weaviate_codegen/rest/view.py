@@ -6,6 +6,7 @@ The generated code reads leniently: null counts as missing, and a value of an un
 from __future__ import annotations
 
 import textwrap
+import unicodedata
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -26,8 +27,10 @@ if TYPE_CHECKING:
 
 _PLAIN = frozenset({"str", "int", "float", "bool", "Any"})
 # Names that a generated function uses itself.
-_FUNCTION_NAMES = frozenset({"body", "build", "parse"})
-# For an operation that declares only errors, such as one that needs a license.
+_FUNCTION_NAMES = frozenset({"body", "build", "parse", "Operation"})
+# Names that a model, or the code that attrs writes for it, uses itself.
+_MEMBERS = frozenset({"additional_properties", "from_dict", "to_dict", "NEW_DICT", "NOTHING", "UNSET"})
+# For the range 2XX, and for an operation that declares only errors, such as one that needs a license.
 _USUAL_SUCCESS = (200, 201, 202, 204)
 
 
@@ -120,9 +123,11 @@ def model_view(model: ModelProperty) -> ModelView:
     properties = properties_of(model)
     more = model.additional_properties
     needed = [*properties, *([more] if more is not None else [])]
+    fields = tuple(_field(item) for item in properties)
+    _check_names(fields)
     return ModelView(
         name=model.class_info.name,
-        fields=tuple(_field(item) for item in properties),
+        fields=fields,
         additional_type="Any" if more is None else type_of(more),
         additional_read="value" if more is None else _read(more, "value"),
         additional_write="value" if more is None else _write(more, "value"),
@@ -144,29 +149,28 @@ def documentation_of(item: PropertyProtocol) -> str:
 
 def operation_view(endpoint: Endpoint, name: OperationName) -> OperationView:
     """Return the template data of an operation."""
-    if endpoint.cookie_parameters or len(endpoint.bodies) > 1:
-        raise CodegenError("unsupported: an operation with cookies or several request bodies", name.pointer)
     groups: dict[tuple[str, str, bool], list[int]] = {}
     results: list[PropertyProtocol] = []
-    for response in endpoint.responses.patterns:
+    declared: set[int] = set()
+    for response in endpoint.responses.patterns:  # a single status comes before a range
         first, last = response.status_code.range or (0, 0)
-        if first // 100 != 2:
+        statuses = {first} if first == last else set(_USUAL_SUCCESS) - declared
+        if first // 100 != 2 or not statuses:
             continue
-        if first != last:
-            raise CodegenError("unsupported: a response for a range of statuses", name.pointer)
+        declared |= statuses
         if response.source["attribute"] == "None":
             kind = ("None", "None", True)
         else:
             results.append(response.prop)
             typed = isinstance(response.prop, ModelProperty) or type_of(response.prop) == "Any"
             kind = (type_of(response.prop), _read_answer(response.prop, name.operation_id), typed)
-        groups.setdefault(kind, []).append(first)
+        groups.setdefault(kind, []).extend(statuses)
     if not groups:
         groups["None", "None", True] = list(_USUAL_SUCCESS)
     body = endpoint.bodies[0].prop if endpoint.bodies else None
     parameters = [*endpoint.query_parameters, *endpoint.header_parameters]
     named = [*results, *parameters, *([body] if body is not None else [])]
-    return OperationView(
+    view = OperationView(
         name=name,
         path=tuple(_parameter(item) for item in endpoint.path_parameters),
         query=tuple(_parameter(item) for item in sorted(endpoint.query_parameters, key=name_of)),
@@ -178,6 +182,25 @@ def operation_view(endpoint: Endpoint, name: OperationName) -> OperationView:
         models_read=_classes(results, ModelProperty),
         models_named=tuple(sorted({*_classes(named, ModelProperty), *_classes(named, LiteralEnumProperty)})),
     )
+    _check_names([*view.path, *view.query, *view.headers])
+    return view
+
+
+def _check_names(items: Iterable[FieldView | ParameterView]) -> None:
+    """Raise an error if the templates can't write the fields of a model, or the parameters of an operation."""
+    owners: dict[str, str] = {}
+    for item in items:
+        name, python_name = item.name, item.python_name
+        if not name.isprintable() or '"' in name or "\\" in name:
+            raise CodegenError(f"the name {name!r} needs escapes, which the templates do not have")
+        if isinstance(item, FieldView) and python_name in _MEMBERS:
+            raise CodegenError(f"the property {name!r} would replace {python_name!r} of the model")
+        # Python normalizes names in source code, but not in strings.
+        if not python_name.isidentifier() or not unicodedata.is_normalized("NFKC", python_name):
+            raise CodegenError(f"{name!r} has no name in Python")
+        if python_name in owners:
+            raise CodegenError(f"{owners[python_name]!r} and {name!r} would both be called {python_name}")
+        owners[python_name] = name
 
 
 def _field(item: PropertyProtocol) -> FieldView:

@@ -10,10 +10,8 @@ from weaviate_codegen.output import read_tree
 import weaviate
 from tests.codegen.graphql.support import (
     DATA,
-    changed,
     generate,
     introspection,
-    named,
     recorded,
     types_of,
     written,
@@ -85,13 +83,6 @@ def without_errors_key(answer):
     return {"errors": [{"message": 'Cannot query field "isRepeatable"'}]}
 
 
-def without_concept_of_sharing(answer):
-    def change(types):
-        named(types["GetObjectsAuthorGroupInpObj"]["inputFields"], "force")["type"] = {"kind": "SCALAR", "name": "Int"}
-
-    return changed(answer, change)
-
-
 def without_a_type(answer):
     answer["data"]["__schema"]["types"].remove(types_of(answer)["AuthorAdditional"])
     return answer
@@ -116,10 +107,6 @@ FAILURES = {
     "another schema": (
         lambda answer: {"__schema": {"types": [{"name": "Q", "fields": []}], "queryType": {"name": "Q"}}},
         "its query has no field Get",
-    ),
-    "shapes that differ": (
-        without_concept_of_sharing,
-        "class Author differs from the classes before it: Get.group.force is Int",
     ),
     "a damaged document": (lambda answer: {"weaviate": "1.39", "classes": 1, "facts": 1}, "not a stored document"),
 }

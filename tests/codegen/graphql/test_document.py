@@ -350,7 +350,7 @@ def test_a_server_is_right_about_itself_and_newer_versions_are_left_out():
     ],
 )
 def test_servers_of_one_version_that_differ_otherwise_stop_the_run(one, other, path):
-    with pytest.raises(CodegenError, match="If only some classes have it, add it to CONDITIONS") as caught:
+    with pytest.raises(CodegenError, match="this server differs from 1.39.json") as caught:
         merge([stored("1.39", one), stored("1.39", other)])
     assert path in str(caught.value)
 

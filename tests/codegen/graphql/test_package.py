@@ -240,10 +240,32 @@ def test_kept_documents_hold_facts_only():
         assert path.stat().st_size < 80_000
 
 
-def test_types_for_which_no_name_is_left_stop_the_run():
+def test_a_type_for_which_no_short_name_is_left_is_named_after_its_path():
     places = ("Get.a.x", "Get.b.x", "Get.a.c.x", "Get.a.d.x")
     facts = {place: "{}" for path in places for place in (path.rpartition(".")[0], path)}
     facts |= {f"{path}.field{number}": "Int" for number, path in enumerate(places)}
 
-    with pytest.raises(CodegenError, match=r"no free name for the type of Get\.a\.d\.x"):
-        package(facts)
+    assert table(facts, "INPUTS")["GetADX"] == {"field3": "Int"}
+
+
+@pytest.mark.parametrize("name", ["any", "literal", "mapping", "none", "string", "vector"])
+def test_an_argument_does_not_take_the_name_of_another_type(name):
+    facts = {f"Get.{name}": "{}", f"Get.{name}.size": "[Int]!"}
+    scope = {"__name__": "types"}
+
+    exec(package(facts)["types.py"], scope)
+
+    assert typing.get_type_hints(scope[table(facts, "GET_ARGUMENTS")[name]]).keys() == {"size"}
+    assert table(facts, "GET_ARGUMENTS")[name] != name.title()
+
+
+def test_an_enum_may_have_the_value_scalar():
+    facts = {"Get.a": "{}", "Get.a.quantizer": "<product|scalar>"}
+
+    assert table(facts, "ENUMS") == {"Quantizer": ("product", "scalar")}
+
+
+def test_a_metric_may_take_an_enum():
+    facts = {"AggregateProperty.text.top": "Int", "AggregateProperty.text.top(order)": "<asc|desc>"}
+
+    assert table(facts, "ENUMS") == {"TopOrder": ("asc", "desc")}

@@ -6,7 +6,8 @@ import random
 import pytest
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.rest import patches
-from weaviate_codegen.rest.openapi import canonical, convert, dumps, schema
+from weaviate_codegen.rest.openapi import canonical, dumps
+from weaviate_codegen.rest.swagger import convert, schema
 
 from tests.codegen.rest.support import VERSIONS, operation, snapshot, swagger, with_schema
 
@@ -159,7 +160,7 @@ REFUSED = [
         with_parameter(
             {"in": "query", "name": "q", "type": "array", "items": {"type": "string"}, "collectionFormat": "multi"}
         ),
-        "unknown key 'collectionFormat'",
+        "a list in the format 'multi'",
         f"{GET}/parameters/0/collectionFormat",
     ),
     (
