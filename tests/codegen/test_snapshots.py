@@ -35,7 +35,7 @@ def test_a_damaged_snapshot_is_named(snapshots, capsys, name, content):
 @pytest.mark.parametrize(
     ("kind", "damage", "error"),
     [
-        ("openapi", {"paths": {"/meta": {"get": {}}}}, KeyError),
+        ("openapi", {"paths": {"/meta": {"get": {"responses": {}}}}}, KeyError),
         ("graphql", {"weaviate": "next"}, ValueError),
         ("messages", {"facts": {"SearchRequest.limit": 30}}, AttributeError),
     ],

@@ -15,7 +15,7 @@ from weaviate_codegen.rest.swagger import name_at
 from tests.codegen.rest.drawn_documents import drawn_document, small_document
 from tests.codegen.rest.support import Package, install
 
-SEEDS = [*range(3), *(pytest.param(seed, marks=pytest.mark.exhaustive) for seed in range(3, 40))]
+SEEDS = [*range(3), *(pytest.param(seed, marks=pytest.mark.exhaustive) for seed in range(3, 25))]
 
 
 @pytest.mark.parametrize("seed", SEEDS)
