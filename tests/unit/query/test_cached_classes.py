@@ -186,7 +186,9 @@ def test_these_calls_read_the_class_although_it_is_cached(server, call):
     assert "/v1/schema/Offer" in [request.target for request in server.requests]
 
 
-def test_a_negated_count_reads_the_class_before_it_lowers_the_result(server, client):
+def test_a_negated_count_reads_the_class_before_it_lowers_the_result(server):
+    server.answers["/v1/meta"] = answer(200, {"version": "1.39.0"})
+    client = server.client(query_api="graphql")
     query = count(client).with_where(FREE | {"operator": "NotEqual"})
     too_high = {"data": {"Aggregate": {"Offer": [{"meta": {"count": 5}}]}}}
     server.answers["Aggregate{Offer(where:{path"] = answer(200, too_high)

@@ -1,22 +1,15 @@
 """Hybrid searches with modules on a server before 1.38.3, which would run them for all candidates."""
 
-from dataclasses import replace
-
 import pytest
 
 import weaviate
+from tests.support.server_versions import VersionStandIn
 from tests.support.stand_ins import URL, ScriptedLocalMode
 from weaviate.local import echo_generator, word_reranker
 
 
 def ask(version, modules):
-    def report_version(request, send):
-        response = send(request)
-        if request.target == "/v1/meta":
-            return replace(response, content=response.content.replace(b"1.39.0", version.encode()))
-        return response
-
-    server = ScriptedLocalMode(report_version, generator=echo_generator, reranker=word_reranker)
+    server = ScriptedLocalMode(VersionStandIn(version).answer, generator=echo_generator, reranker=word_reranker)
     with weaviate.Client(URL, transport=server, additional_config=weaviate.Config(query_api="graphql")) as client:
         for number, title in enumerate(["sea", "sea salt", "the deep sea", "bread"]):
             client.data_object.create({"title": title}, "Article", vector=[1, number])
