@@ -6,6 +6,8 @@ import httpx
 import pytest
 
 import weaviate
+from tests.support.server_versions import VersionStandIn
+from tests.support.stand_ins import URL, ScriptedLocalMode
 
 TITLE = {"name": "title", "dataType": ["text"]}
 
@@ -218,3 +220,17 @@ def test_values_with_the_effect_that_they_suggest_do_not_warn(local, recwarn):
     local.update_config("Note", {"invertedIndexConfig": {"bm25": {"b": 0.5}}})
 
     assert not recwarn
+
+
+@pytest.mark.parametrize("version", ["1.42.0", "2.0.0"])
+def test_an_unknown_distance_is_refused_on_a_newer_server_unless_repairs_are_off(version):
+    server = ScriptedLocalMode(VersionStandIn(version).answer)
+    client = weaviate.Client(URL, transport=server)
+    note = {"class": "Note", "vectorIndexConfig": {"distance": "l2"}}
+
+    with pytest.raises(ValueError, match=r"the distance of the vector is 'l2'.*repairs=False"):
+        client.schema.ensure(note)
+    assert [each for each in server.requests if each.method == "POST"] == []
+
+    with pytest.raises(weaviate.UnexpectedStatusCodeException, match="l2"):  # local mode does not know it either
+        client.with_options(repairs=False).schema.ensure(note)
