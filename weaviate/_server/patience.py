@@ -21,6 +21,7 @@ from weaviate._server.error_texts import (
     LONG_WAITS,
     is_class_missing,
     is_half_stored,
+    is_node_away,
     is_tenant_busy,
     is_upload_cut,
     lacks_leader,
@@ -196,6 +197,8 @@ class Patience:
         if lacks_node(str(error)) or isinstance(error, ReplicasUnknownError):
             self._outages.note()
         if self._policy.settings is None or self._is_over or is_half_stored(str(error)):
+            return False
+        if self._deadline == -math.inf and is_node_away(str(error)):  # the job needs a first response
             return False
         if waits := _retry_limit(error):
             return (yield from self.wait_for(waits, attempts))

@@ -16,8 +16,12 @@ from tempfile import TemporaryFile
 from typing import IO, TYPE_CHECKING, TypeAlias
 
 from weaviate._core.arguments import count_text
+from weaviate._core.definitions import replication_factor
+from weaviate._core.server_faults import FLUSH_NEEDS_MATCH
 from weaviate._core.uuids import PackedUuids
 from weaviate._server.patience import Patience
+from weaviate._server.schema_calls import read_class
+from weaviate.connect.flow import Pause
 from weaviate.data.index_flush import try_to_flush
 from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, log_gaps, repair_call
 from weaviate.exceptions import WeaviateBaseError
@@ -36,6 +40,9 @@ _UUIDS_IN_MEMORY = 250_000
 """They take 4 MB. Earlier ones wait in a temporary file."""
 
 _RETRIES = 2
+
+_SHORTEST_LAG, _LONGEST_LAG = 0.2, 5.0
+"""The bounds in seconds of the wait for a slow replica, which is twice as long as the last request."""
 
 
 class IndexLedger:
@@ -88,11 +95,15 @@ class IndexLedger:
                 self._file.seek(offset)
                 yield pickle.load(self._file)  # noqa: S301 - written by `_move_to_file`
 
-    def finish(self, level: str | None, *, flushes: bool = True) -> Flow[None]:
+    def finish(self, level: str | None, request_seconds: float = 0.0, *, flushes: bool = True) -> Flow[None]:
         """Flush the indexes. If the server was away, raise for the objects that an index lacks.
 
-        Run this on a `checking_connection`. `level` is the consistency level of the job.
+        Run this on a `checking_connection`. `level` is the consistency level of the job, and `request_seconds` the
+        duration of its last batch.
         """
+        if flushes and level != "ALL" and (yield from self._has_replicas()):
+            # Below ALL, a write is acknowledged while a replica still indexes it. No request shows when that ends.
+            yield Pause(min(max(2 * request_seconds, _SHORTEST_LAG), _LONGEST_LAG))
         is_flushed = not flushes or (yield from self._flush(level))
         if is_flushed and self._connection.outages.count == self._outages:
             return
@@ -101,6 +112,14 @@ class IndexLedger:
             yield from self._flush(level)
         if problems:
             raise WeaviateBaseError(f"All rows are sent, but {'. And '.join(problems)}")
+
+    def _has_replicas(self) -> Flow[bool]:
+        """Return True if a class has replicas. Read the classes that the job has created, for the server's defaults."""
+        for name, definition in self._definitions.items():
+            if definition is None and FLUSH_NEEDS_MATCH.is_in(self._connection.apis.release):
+                with suppress(WeaviateBaseError):
+                    self._definitions[name] = yield from read_class(name)
+        return any(replication_factor(definition or {}) > 1 for definition in self._definitions.values())
 
     def _flush(self, level: str | None) -> Flow[bool]:
         is_flushed = True

@@ -131,6 +131,19 @@ def test_with_several_shards_the_flush_names_every_object_within_the_limit_of_th
     assert max(map(len, pages)) <= 5
 
 
+@pytest.mark.parametrize(("factor", "level", "waits"), [(3, None, True), (3, "ALL", False), (1, None, False)])
+def test_the_flush_waits_only_for_replicas_that_may_still_index_the_last_batch(factor, level, waits, monkeypatch):
+    pauses = []
+    monkeypatch.setitem(weaviate.connect.Connection.__init__.__kwdefaults__, "sleep", pauses.append)
+    server = DamagedIndex()
+    definition = server.near.schema.get("Note") | {"replicationConfig": {"factor": factor}}
+    server.fault = lambda request: answer(200, definition) if request.target == "/v1/schema/Note" else None
+
+    server.client().batch.configure(consistency_level=level).import_objects([{"vector": [1.0]}], "Note")
+
+    assert (bool(pauses), server.flushes()) == (waits, [("Note", None)])
+
+
 def test_an_older_server_gets_only_the_dry_run_that_matches_nothing():
     server = DamagedIndex(answers={"/v1/meta": disguised(answer(200, {"version": "1.39.6", "modules": {}}))})
 

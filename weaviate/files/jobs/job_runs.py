@@ -106,7 +106,8 @@ class ImportRun(JobRun):
             self._rows.check_vectors_used()
             if (earlier := self._bulk.earlier).is_due:
                 checking = checking_connection(self._connection)
-                checking.run(earlier.finish(checking, self._engine.settings.consistency_level))
+                level = self._engine.settings.consistency_level
+                checking.run(earlier.finish(checking, level, self._engine.sizer.last_seconds))
             if missing:
                 self._connection.run(missing.delete(self._bulk.queue.failed, self._rows.counter.replaced))
         except BaseException as error:

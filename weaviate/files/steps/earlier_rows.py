@@ -54,11 +54,11 @@ class EarlierRows:
         """True if `finish` may have something to do."""
         return bool(self._written or self._skipped)
 
-    def finish(self, connection: BaseConnection, level: str | None) -> Flow[None]:
+    def finish(self, connection: BaseConnection, level: str | None, request_seconds: float) -> Flow[None]:
         """Flush the indexes that the import has written to. Raise if an index lacks the object of a row."""
         if not checks_indexes(connection):
             return
-        yield from self._written.finish(level)
+        yield from self._written.finish(level, request_seconds)
         problems: list[str] = []
         for destination, uuids in self._skipped.items():
             if missing := (yield from _find_gaps(connection, destination, uuids)):
