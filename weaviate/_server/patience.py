@@ -196,9 +196,8 @@ class Patience:
         attempts.was_sent = not isinstance(error, WeaviateConnectionError) or error.sent
         if lacks_node(str(error)) or isinstance(error, ReplicasUnknownError):
             self._outages.note()
-        if self._policy.settings is None or self._is_over or is_half_stored(str(error)):
-            return False
-        if self._deadline == -math.inf and is_node_away(str(error)):  # the job needs a first response
+        is_too_early = self._deadline == -math.inf and is_node_away(str(error))  # the job needs a first response
+        if self._policy.settings is None or self._is_over or is_too_early or is_half_stored(str(error)):
             return False
         if waits := _retry_limit(error):
             return (yield from self.wait_for(waits, attempts))
