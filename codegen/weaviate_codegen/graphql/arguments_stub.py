@@ -289,7 +289,7 @@ def _typed_dict(name: str, keys: Mapping[str, str], bases: str = "TypedDict") ->
     base, definition = base_for_keywords(name, keys, total=True)
     if definition:
         bases = ", ".join([base, *(each for each in bases.split(", ") if each != "TypedDict")])
-    lines = [f"    {key}: {type_}" for key, type_ in keys.items() if not iskeyword(key)]
+    lines = [f"    {key}: {type_}" for key, type_ in keys.items() if key.isidentifier() and not iskeyword(key)]
     return "\n".join([f"{definition}class {name}({bases}):{'' if lines else ' ...'}", *lines, ""])
 
 

@@ -368,11 +368,11 @@ class _Walk:
             yield from self._input(f"{path}({argument['name']})", argument["type"], {})
         text, name = _named(field["type"])
         type_ = self._type(path, name)
+        yield path, text.replace("%", self._leaf(type_) or "{}")
         if type_["kind"] == "UNION" or name in above:
             problem = "contains its own type" if name in above else "is a union, which is only supported for properties"
-            yield path, untyped(path, CodegenError(f"{path} {problem}", self._source.where))
+            yield f"{path}.{ANY_NAME}", untyped(path, CodegenError(f"{path} {problem}", self._source.where))
             return
-        yield path, text.replace("%", self._leaf(type_) or "{}")
         fields = self._fields(field["type"])
         if any(entry["name"] == "_additional" for entry in fields):
             yield f"{path}.{ANY_NAME}", "property"

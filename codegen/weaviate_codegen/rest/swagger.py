@@ -74,7 +74,7 @@ def name_at(at: str) -> str:
     keys = [key.replace("~1", "/").replace("~0", "~") for key in at.removeprefix("/components").split("/")[1:]]
     name, inner = keys[1], iter(keys[2:])
     if keys[0] == "paths":
-        name = f"{next(inner, '').upper()} {name}".strip()
+        name = f"{next(inner, '').upper()} {name}".lstrip()
     for key in inner:
         match key:
             case "properties":
