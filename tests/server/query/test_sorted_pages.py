@@ -122,6 +122,19 @@ def test_a_second_key_takes_no_further_request(client, make_class, caplog):
     assert caplog.text.count(" ms attempt ") == 1
 
 
+def test_a_full_descending_page_of_two_keys_reads_the_index_where_the_server_can(client, make_class, caplog):
+    keys = [("price", "desc"), ("n", "asc")]
+    query = filled(client, make_class, TENANTS)().with_sort(by(*keys)).with_limit(5)
+    rows(query)
+
+    with caplog.at_level(logging.DEBUG, "weaviate"):
+        found = rows(query)
+
+    assert found == [{"n": row["n"]} for row in in_order(ROWS, keys)[:5]]
+    assert caplog.text.count(" ms attempt ") == 1
+    assert ("price.none" in caplog.text) == (client.get_meta()["version"] < "1.42")
+
+
 def test_the_first_object_of_two_keys_has_no_value_for_a_new_client(client, connect, make_class):
     query_all = filled(client, make_class, TENANTS)
     reader = connect()
