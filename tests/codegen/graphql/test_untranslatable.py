@@ -62,7 +62,7 @@ def test_a_union_and_a_result_that_contains_itself_are_any(run):
     assert lines[1].startswith("Typed _additional.classification.next as Any: ")
     with weaviate.Client(":memory:", query_types=package) as client:
         query = client.query.get("Note").with_additional("classification { either { a } next { next { id } } }")
-    assert "classification{either{a}next{next{id}}}" in query.build()
+    assert "classification{either{a} next{next{id}}}" in query.build()
 
 
 def test_an_argument_of_some_classes_is_allowed_for_all(run):
