@@ -31,10 +31,6 @@ def count_by_a_negation(client):
     client.query.aggregate("Note").with_where(where).with_meta_count().do()
 
 
-def delete_a_class(client):
-    client.schema.delete_class("Draft")
-
-
 def replace_without_a_vector(client):
     client.data_object.replace({"title": "tides", "note": "secret"}, "Note", ONE, {"head": OWN})
 
@@ -81,14 +77,13 @@ def store_note(client, provider_url, tenant):
     ("fault", "call", "tenant", "plain"),
     [
         (faults.NEGATED_COUNT, count_by_a_negation, None, ["POST"]),
-        (faults.DELETE_IN_OTHER_CASE, delete_a_class, None, ["DELETE", "GET"]),  # the name may be an alias
         (faults.DEAD_NAMED_VECTOR, replace_without_a_vector, None, ["PUT"]),
         (faults.TENANT_PATCH_EMBEDS, update_a_number, "anna", ["PATCH"]),
         (faults.TENANT_PATCH_EMBEDS, update_a_number_in_bulk, "anna", ["PATCH"]),
         (faults.WRONG_SOURCES_COMPARED, update_another_text, None, ["PATCH"]),
         (faults.WRONG_SOURCES_COMPARED, update_another_text_in_bulk, None, ["PATCH"]),
     ],
-    ids=["count", "delete_class", "replace", "tenant", "tenant in bulk", "named vector", "named vector in bulk"],
+    ids=["count", "replace", "tenant", "tenant in bulk", "named vector", "named vector in bulk"],
 )
 def test_only_a_server_with_the_bug_gets_more_than_the_plain_requests(
     server, version, provider_url, fault, call, tenant, plain

@@ -34,6 +34,14 @@ def test_a_name_in_another_case_is_not_sent(version):
     assert sent(server, "DELETE") == []
 
 
+def test_a_release_with_the_fix_gets_no_warning_and_no_request_because_it_may_be_rolled_back():
+    client, server = with_faq("1.41.3")
+
+    client.schema.delete_class("FAQ")
+
+    assert sent(server, "DELETE") == []
+
+
 def test_an_alias_in_another_case_is_not_sent():
     client, server = with_faq()
     client.alias.create("FAQ", "Faq")
