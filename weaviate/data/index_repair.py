@@ -28,7 +28,7 @@ from weaviate.data.object_reader import ObjectReader
 from weaviate.exceptions import WeaviateBaseError
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Sequence
+    from collections.abc import Callable, Collection, Iterable, Sequence
 
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
@@ -71,12 +71,14 @@ class IndexRepair(IndexGaps):
         """Repair the objects that `find` returns, and return the reason for each that stays out of an index."""
         gaps = yield from self._find_by_index(uuids, were_cut=were_cut)
         missing = missing_from_any(gaps)
-        if not missing:
-            return {}
         before = len(self.rewritten)
-        # The graphs come first, because the gaps would join their islands.
-        failed = yield from self._repair_graphs(gaps, missing, uuids)
-        failed |= yield from self._close_gaps(gaps, missing)
+        failed: dict[str, str] = {}
+        if missing:
+            # The graphs come first, because the gaps would join their islands.
+            failed |= yield from self._repair_graphs(gaps, missing, uuids)
+            failed |= yield from self._close_gaps(gaps, missing)
+        elif self._occasion == "call":
+            failed |= yield from self._repair_last_request(gaps, uuids)
         if repaired := sum(uuid not in failed for uuid in islice(self.rewritten, before, None)):
             _LOG.warning("%s: repaired %s that a vector index lacked", self._name, count_text(repaired))
         return failed
@@ -108,6 +110,20 @@ class IndexRepair(IndexGaps):
             lacking = set(gaps[index])
             yield from index.find_mainland(gaps[index])
             failed |= yield from self._repair_graph(index, [uuid for uuid in suspects if uuid not in lacking], uuids)
+        return failed
+
+    def _repair_last_request(self, indexes: Iterable[VectorIndex], uuids: Collection[str]) -> Flow[dict[str, str]]:
+        """Repair the newest objects of a small class that a search misses, although no gap points to them.
+
+        A crash can end the log of a graph between its last nodes and their links.
+        """
+        failed: dict[str, str] = {}
+        for index in self._probed_graphs(indexes):
+            if unreached := (yield from index.unreached(uuids)):
+                times = yield from self._searches.update_times(list(uuids))
+                latest = max(times.values(), key=lambda time: int(str(time)), default=None)
+                suspects = [uuid for uuid in unreached if times.get(uuid) == latest]
+                failed |= yield from self._repair_graph(index, suspects, uuids)
         return failed
 
     def _repair_graph(self, index: VectorIndex, suspects: list[str], uuids: Collection[str]) -> Flow[dict[str, str]]:

@@ -1,7 +1,9 @@
 """The objects of a job stay searchable when the server is killed, after the job or in its middle."""
 
 import re
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from pathlib import Path
 
 import httpx2
 import pytest
@@ -123,8 +125,9 @@ def place(number):
 
 def tenant_with_a_lost_block(server):
     """Crash after a block for each tenant, until one loses vectors. Now and then, the server flushes by itself."""
-    for tenant in TENANTS:
+    for tenant in (f"attempt{number}" for number in range(20)):
         with weaviate.Client(server.url) as client, client.batch as batch:
+            client.schema.add_class_tenants("Block", [tenant])
             for row in ROWS:
                 batch.add_data_object({"number": row["number"]}, "Block", row["id"], row["vector"], tenant=tenant)
         crash(server)
@@ -149,11 +152,43 @@ def test_a_block_needs_a_repair_after_a_crash_and_the_repair_survives_the_next(v
             assert_searchable(client, "Block", damaged)
 
 
+@on_newest
+def test_repair_index_mends_a_graph_whose_log_ends_between_a_node_and_its_links():
+    """A batch flushes that log while it still fills it, so a crash can leave any part of it."""
+    lost_bytes = {f"lost{count}": count for count in range(100, 300, 20)}
+    with servers.temporary(servers.NEWEST) as server:
+        with weaviate.Client(server.url) as client:
+            create(client, "Note", "Tenants")
+            client.schema.add_class_tenants("Note", list(lost_bytes))
+            for tenant in lost_bytes:
+                client.batch.import_objects(ROWS, "Note", tenant=tenant)
+        kill(server)
+        for tenant, count in lost_bytes.items():
+            (log,) = graph_logs(server, "Note", tenant)
+            log.write_bytes(log.read_bytes()[:-count])
+        server.database.ensure_running()
+
+        with weaviate.Client(server.url) as client, ThreadPoolExecutor(len(lost_bytes)) as pool:
+            assert any(missed_by_search(client, "Note", tenant) for tenant in lost_bytes)
+            list(pool.map(lambda tenant: client.schema.repair_index("Note", tenant=tenant), lost_bytes))
+
+            for tenant in lost_bytes:
+                assert_searchable(client, "Note", tenant)
+
+
+def graph_logs(server, name, shard="*"):
+    folder = Path(server.database.options.persistence_data_path, name.lower())
+    return [log for log in folder.glob(f"{shard}/*.hnsw.commitlog.d/*") if log.stat().st_size]
+
+
 # A crash in the middle of a job
 
 
 class CrashAfterBatch(httpx2.HTTPTransport):
-    """Kills the server once it has acknowledged a batch for the class `name`. It is back after one refused request."""
+    """Kills the server once it has acknowledged the first batch of a class. It is back after one refused request.
+
+    The logs of the class's graphs are emptied. Usually they are empty, but a busy server may have flushed a part.
+    """
 
     def __init__(self, server, name):
         super().__init__()
@@ -171,6 +206,8 @@ class CrashAfterBatch(httpx2.HTTPTransport):
             response.read()
             self.has_crashed = True
             kill(self.server)
+            for log in graph_logs(self.server, self.name):
+                log.write_bytes(b"")
         return response
 
 
@@ -192,8 +229,8 @@ def test_an_import_that_outlasts_a_crash_names_the_repair_of_the_rows_that_it_st
 
         assert "because the server crashed during the import: call schema.repair_index('Note')" in str(raised.value)
         assert raised.value.result.stored == len(ROWS)
-        reader.schema.repair_index("Note")
-        assert reader.schema.repair_index("Note") == []
+        assert len(reader.schema.repair_index("Note")) == len(ROWS)
+        assert_searchable(reader, "Note")
 
 
 @on_newest

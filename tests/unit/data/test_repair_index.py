@@ -123,6 +123,13 @@ def test_a_terminal_shows_the_progress(monkeypatch, capsys):
     assert [f"{verb} Note" in shown for verb in ("Listing", "Checking", "Repairing")] == [True] * 3
 
 
+def test_an_object_of_the_last_request_gets_its_links_in_a_small_class_that_has_no_gap():
+    server = damaged()
+    server.unlinked.add(uid(39))
+
+    assert (repair(server), server.unlinked) == (uids(39), set())
+
+
 def test_a_repair_ends_with_a_flush_and_a_healthy_class_gets_none():
     server = damaged(39)
     connection = connection_over(server)
