@@ -7,6 +7,7 @@ import pytest
 
 import weaviate
 from tests.support.definitions import prop
+from tests.support.expiring_classes import typed
 from tests.support.stand_ins import exchange_with
 from weaviate.local import HashingVectorizer, LocalTransport
 
@@ -77,6 +78,31 @@ def test_a_class_without_a_vector_gets_a_named_one_in_place():
     client.data_object.create({"title": "Tides"}, "Article", ONE, vector=[1, 0])
 
     assert client.data_object.get_by_id(ONE, class_name="Article", with_vector=True)["vectors"] == {"default": [1, 0]}
+
+
+@pytest.mark.parametrize("detect_types", [True, False])
+def test_a_given_vectorizer_embeds_the_class_that_an_import_creates(tmp_path, detect_types):
+    (tmp_path / "articles.csv").write_text("title,pages\nBread and salt,3\nTides of the sea,12\n")
+    client = weaviate.Client(":memory:", vectorizer=HashingVectorizer())
+
+    client.batch.import_objects(tmp_path / "articles.csv", "Article", detect_types=detect_types)
+
+    query = client.query.get("Article", ["title"]).with_near_text("sea tides").with_limit(1)
+    assert query.do()["data"]["Get"]["Article"] == [{"title": "Tides of the sea"}]
+
+
+@pytest.mark.parametrize(
+    ("settings", "is_from_server", "has_vector"),
+    [({}, False, True), ({"vectorConfig": {}}, False, False), ({"vectorConfig": {}}, True, False)],
+)
+def test_a_typed_class_gets_the_vector_that_its_schema_gets(settings, is_from_server, has_vector):
+    schema = {"class": "Article", "properties": [prop("title", "text")], **settings}
+    first, second = weaviate.Client(":memory:"), weaviate.Client(":memory:")
+    first.schema.ensure(schema)
+
+    second.schema.ensure(typed(first.schema.get("Article") if is_from_server else schema))
+
+    assert ["vectorizer" in each.schema.get("Article") for each in (first, second)] == [has_vector] * 2
 
 
 def test_a_dropped_vector_leaves_the_file_and_the_objects_of_inactive_tenants(tmp_path):

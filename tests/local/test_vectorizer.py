@@ -113,7 +113,7 @@ def test_classes_have_it_unless_they_say_otherwise(client: weaviate.Client) -> N
         "Named": "text2vec-local",
         "Made": None,
     }
-    assert client.get_meta()["modules"] == {"text2vec-local": {"function": "Recorder"}}
+    assert client.get_meta()["modules"] == {"text2vec-local": {"function": "Recorder", "isDefault": True}}
     client.data_object.create({"name": "cat"}, "Bare", uid(1))
     assert vector_of(client, uid(1), "Bare") is None
 

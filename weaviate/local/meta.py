@@ -57,7 +57,7 @@ def information(server: ServerState) -> dict[str, Any]:
     if server.settings.backups is not None:
         modules["backup-filesystem"] = {"backupsPath": server.settings.backups}
     if server.vectorizer is not None:
-        modules[MODULE] = {"function": server.vectorizer.name}
+        modules[MODULE] = {"function": server.vectorizer.name, "isDefault": server.vectorizer.is_default}
     if server.generator is not None:
         modules |= {name: {"function": server.generator.name} for name in module_names("generative")}
     if server.reranker is not None:
