@@ -122,7 +122,8 @@ def test_a_depth_lets_the_aggregate_of_a_hybrid_search_cover_more_results(client
     client.batch.import_objects(rows, "Post")
     liked = client.query.aggregate(Post).with_where(Post.likes == 9)
 
-    assert liked.copy().with_hybrid("kelp", vector=[1, 0]).do()[0].count == 100
+    with pytest.warns(WeaviateWarning, match="only the best 100"):
+        assert liked.copy().with_hybrid("kelp", vector=[1, 0]).do()[0].count == 100
     assert liked.with_hybrid("kelp", vector=[1, 0], depth=200).do()[0].count == 120
 
 
@@ -280,6 +281,11 @@ def test_a_raw_export_has_the_texts_as_they_are(client):
     assert export("Package", "--raw", "--no-vectors") == [{"id": ONE, "name": "@scope/tool"}]
 
 
+def vectorizers_of(definition):
+    named = [module for vector in definition.get("vectorConfig", {}).values() for module in vector["vectorizer"]]
+    return named or [definition["vectorizer"]]
+
+
 def test_without_its_schema_file_an_export_creates_a_class_with_the_default_vectorizer(client):
     client.close()
     export("Post")
@@ -289,8 +295,8 @@ def test_without_its_schema_file_an_export_creates_a_class_with_the_default_vect
     Path("out.csv.schema.json").unlink()
     server.client().batch.import_objects("out.csv", "Plain")
 
-    vectorizers = {each["class"]: each["vectorizer"] for each in server.client().schema.get()["classes"]}
-    assert vectorizers == {"WithSchema": "none", "Plain": "text2vec-local"}
+    vectorizers = {each["class"]: vectorizers_of(each) for each in server.client().schema.get()["classes"]}
+    assert vectorizers == {"WithSchema": ["none"], "Plain": ["text2vec-local"]}
 
 
 # Operations and tools

@@ -20,6 +20,7 @@ import httpx
 import pytest
 
 import weaviate
+from tests.support.server_versions import VersionStandIn
 from tests.support.web_servers import running
 from weaviate.connect import Connection, Response
 from weaviate.connect.encoding import ServerUrl
@@ -122,10 +123,15 @@ def disguised(response: Response) -> Response:
 
 
 class DisguisedLocalMode(ScriptedLocalMode):
-    """Local mode that a client takes for a real server. It does not merge shards by uuid."""
+    """Local mode that a client takes for a real server. It does not merge shards by uuid.
+
+    `version` is the version that it reports, if that is not the one of local mode.
+    """
+
+    version: str | None = None
 
     def script(self, request: Request, send: Callable[[Request], Response]) -> Response:
-        return disguised(send(request))
+        return disguised(VersionStandIn(self.version).answer(request, send) if self.version else send(request))
 
     def client(self, **settings: Any) -> weaviate.Client:
         return weaviate.Client(URL, transport=self, additional_config=weaviate.Config(**settings))

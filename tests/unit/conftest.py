@@ -16,7 +16,9 @@ def proxy():
     """Four books behind a proxy."""
     with closing(Proxy()) as proxy:
         client = proxy.client()
-        client.schema.create_class({"class": "Book", "properties": [{"name": "n", "dataType": ["int"]}]})
+        client.schema.create_class(
+            {"class": "Book", "vectorizer": "none", "properties": [{"name": "n", "dataType": ["int"]}]}
+        )
         for n in range(4):
             client.data_object.create({"n": n, "title": "T" * (n + 1), "details": {"isbn": "1"}}, "Book", vector=[1, n])
         proxy.asked()

@@ -25,7 +25,7 @@ def test_shards_of_a_class(client, make_class):
 
 def test_what_the_server_refuses(client):
     with pytest.raises(UnexpectedStatusCodeException) as caught:
-        client.cluster.get_nodes_status("NoSuchClass")
+        client.cluster.get_nodes_status("NoSuchClass", "verbose")
     assert caught.value.status_code == 404
     with pytest.raises(UnexpectedStatusCodeException) as caught:
         client.cluster.get_nodes_status(output="nope")

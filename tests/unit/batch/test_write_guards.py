@@ -376,6 +376,6 @@ def test_an_update_warns_before_it_may_leave_a_wrong_vector(notes):
     notes.answers["/schema"] = answer(403)
 
     with pytest.raises(UserWarning, match="Without the permissions"):
-        notes.update(FIRST)
+        notes.client.batch.update_objects("Note", {"text": None}, where=FIRST, tenant="a")
 
     assert notes.changed() == []

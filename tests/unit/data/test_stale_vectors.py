@@ -62,6 +62,12 @@ class Notes(DisguisedLocalMode):
         return stored(self.other, "Note", "vectors", self.tenant)[uuid] or {}
 
 
+class OldNotes(Notes):
+    """The same on a server that leaves dead vectors in its index, and does not embed again for a changed number."""
+
+    version = "1.39.0"
+
+
 # A list of lists
 
 
@@ -104,7 +110,7 @@ def test_rows_pass_if_the_class_does_not_show_a_single_vector(vectors):
 
 @pytest.mark.parametrize("values", [{"note": None}, {"note": ""}, {"tags": []}], ids=str)
 def test_a_replace_that_empties_the_sources_of_a_vector_is_a_batch(values):
-    notes = Notes(head=made_of("title"), body=made_of("note", "tags"))
+    notes = OldNotes(head=made_of("title"), body=made_of("note", "tags"))
 
     notes.own.data_object.replace({"title": "waves"} | values, "Note", ONE)
 
@@ -113,7 +119,7 @@ def test_a_replace_that_empties_the_sources_of_a_vector_is_a_batch(values):
 
 @pytest.mark.parametrize(("vector", "method"), [(OTHER, "PUT"), (None, "POST")])
 def test_an_unnamed_vector_replaces_the_only_named_one(vector, method):
-    notes = Notes(vector={"body": OWN}, body=GIVEN)
+    notes = OldNotes(vector={"body": OWN}, body=GIVEN)
 
     notes.own.data_object.replace(VALUES, "Note", ONE, vector)
 
@@ -121,7 +127,7 @@ def test_an_unnamed_vector_replaces_the_only_named_one(vector, method):
 
 
 def test_an_unnamed_vector_does_not_replace_a_named_one_beside_it():
-    notes = Notes(vector=OWN)
+    notes = OldNotes(vector=OWN)
     notes.other.schema.update_config("Note", {"vectorConfig": {"body": GIVEN}})
     notes.other.data_object.update({}, "Note", ONE, {"body": OWN})
 
@@ -226,7 +232,7 @@ def test_an_update_of_a_missing_object_gets_the_error_of_the_server(values):
     ids=str,
 )
 def test_a_single_update_leaves_no_former_number_in_a_vector(values, is_typed):
-    notes = Notes(body=made_of("title", "likes", "views"))
+    notes = OldNotes(body=made_of("title", "likes", "views"))
 
     with pytest.raises(ValueError, match=r"keep the former value of Note\.likes"):
         notes.own.data_object.update(values, typed_class(notes.definition) if is_typed else "Note", ONE)
@@ -235,7 +241,7 @@ def test_a_single_update_leaves_no_former_number_in_a_vector(values, is_typed):
 
 
 def test_a_row_leaves_no_former_number_in_a_vector():
-    notes = Notes(body=made_of("title", "likes"))
+    notes = OldNotes(body=made_of("title", "likes"))
 
     with pytest.raises(BatchError, match=r"keep the former value of Note\.likes"):
         notes.update_row({"likes": 2})

@@ -20,6 +20,7 @@ def shown(value):
 
 @pytest.fixture
 def library(weaviate_local):
+    weaviate_local.schema.create_class({"class": "Article"})
     weaviate_local.data_object.create({"title": MARKUP}, "Article", UUID, vector=[0.5] * 7)
     return weaviate_local
 

@@ -344,5 +344,5 @@ def test_only_the_import_that_creates_a_class_sends_more_requests_for_its_types(
 
     with client_behind(count) as client:
         cost("WarmUp")
-        assert cost("Typed") <= cost("Texts", detect_types=False) + 4
+        assert cost("Typed") <= cost("Texts", detect_types=False) + 5
         assert cost("Typed") == cost("Texts", detect_types=False)

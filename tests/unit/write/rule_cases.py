@@ -38,7 +38,8 @@ class Case(NamedTuple):
     Where the rule runs, the write must fail with a text that matches `refusal`, and change nothing. Without a
     `refusal`, and on the rule's other paths, `is_right` must hold for the result. `may_refuse` matches the errors of
     the containers and jobs that check the input themselves, before the rule can correct it. `options` are further
-    keywords of the call, and `earlier_rows` were imported before.
+    keywords of the call, and `earlier_rows` were imported before. `version` is a release that has the rule's bug, if
+    the newest one has fixed it.
     """
 
     rule: Rule
@@ -52,6 +53,7 @@ class Case(NamedTuple):
     may_refuse: str | None = None
     options: Collection[tuple[str, Any]] = ()
     earlier_rows: Collection[dict] = ()
+    version: str | None = None
 
 
 def has_own_vector(_, result):
@@ -175,7 +177,9 @@ CASES = {
         containers={"dict", *TABLES},
         kinds={"import", "bulk patch"},  # other calls take no vector from a column
     ),
-    "a write without a named vector": Case(vectors.DEAD_VECTOR, {"title": "waves"}, is_right=leaves_no_dead_vector),
+    "a write without a named vector": Case(
+        vectors.DEAD_VECTOR, {"title": "waves"}, is_right=leaves_no_dead_vector, version="1.39.0"
+    ),
     "None for a text of a multimodal vector": Case(
         vectors.KEPT_PART,
         {"title": "waves", "note": None},
@@ -200,6 +204,7 @@ CASES = {
         "keep the former value of Item.count",
         containers=USUAL & TYPED,
         definition=ITEM | {"vectorConfig": ITEM["vectorConfig"] | {"body": computed_from("note", "count")}},
+        version="1.39.0",
     ),
     "None for the text of an Embed": Case(
         vectors.KEPT_EMBEDDING,

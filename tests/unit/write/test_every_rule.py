@@ -39,7 +39,7 @@ def error_of(scene, client, case, path, container):
 @pytest.mark.parametrize(("case", "path", "container"), CELLS)
 def test_a_write_is_corrected_or_refused(model, tmp_path, case, path, container, is_async):
     case, path = CASES[case], PATHS[path]
-    with Scene(model, tmp_path, case.definition, is_async=is_async) as scene:
+    with Scene(model, tmp_path, case.definition, is_async=is_async, version=case.version) as scene:
         if case.earlier_rows:
             scene.other.batch.import_objects(case.earlier_rows, "Item")
         before = scene.state()
@@ -66,7 +66,7 @@ def test_a_write_is_corrected_or_refused(model, tmp_path, case, path, container,
 def test_the_word_that_a_refusal_names_lets_the_write_pass(model, tmp_path, case, path):
     case, path = CASES[case], PATHS[path]
     container = "dict" if "dict" in case.containers else min(case.containers)
-    with Scene(model, tmp_path, case.definition) as scene:
+    with Scene(model, tmp_path, case.definition, version=case.version) as scene:
         refusal = error_of(scene, scene.client, case, path, container)
         error = error_of(scene, scene.client.with_options(accept=[case.rule.name]), case, path, container)
 

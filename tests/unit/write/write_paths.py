@@ -48,10 +48,11 @@ def embed(texts):
 class Scene(ExitStack):
     """A server with the object `ONE`. `client` takes it for a real one, and `other` is in local mode."""
 
-    def __init__(self, model, folder, definition=ITEM, *, is_async=False):
+    def __init__(self, model, folder, definition=ITEM, *, is_async=False, version=None):
         super().__init__()
         self.model, self.folder = model, folder
         self.server = DisguisedLocalMode(vectorizer=embed, production_schema=True)
+        self.server.version = version
         self.other = weaviate.Client(":memory:", transport=self.server.local)
         self.other.schema.create_class(definition)
         self.other.data_object.create(BEFORE, "Item", ONE, {"own": OWN})
