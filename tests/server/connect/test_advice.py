@@ -86,6 +86,16 @@ def test_settings_that_need_a_copy(client, make_class):
         assert "schema.apply" not in str(caught.value)
 
 
+@pytest.mark.since("1.42")
+def test_a_host_name_that_the_server_does_not_allow(url_with):
+    host = {"Host": "db.example.com"}
+
+    with advised("ALLOW_HOSTS"):
+        weaviate.Client(url_with({}), additional_headers=host)
+    with weaviate.Client(url_with({"ALLOW_HOSTS": host["Host"]}), additional_headers=host) as client:
+        assert client.get_meta()["version"]
+
+
 def test_tenants(client, query, make_class):
     note = make_class(TITLE, multiTenancyConfig={"enabled": True})
 

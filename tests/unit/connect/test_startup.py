@@ -178,10 +178,6 @@ def test_a_silent_server_is_given_up_soon_after_the_period(period, seconds):
         (answer(503), "status 503"),
         (answer(302), "status 302"),
         (answer(503, b"no healthy upstream\n"), "status 503. The response is 'no healthy upstream'. Check"),
-        (
-            answer(400, {"error": [{"message": "invalid host"}]}),
-            'status 400. The server says "invalid host".* ALLOW_HOSTS',
-        ),
     ],
 )
 def test_a_server_that_is_never_ready_is_named_with_the_last_reason(last, reason, clock):
