@@ -185,15 +185,14 @@ def graph_logs(server, name, shard="*"):
 
 
 class CrashAfterBatch(httpx2.HTTPTransport):
-    """Kills the server once it has acknowledged the first batch of a class. It is back after one refused request.
+    """Kills the server once it has acknowledged `count` batches of a class. It is back after one refused request.
 
     The logs of the class's graphs are emptied. Usually they are empty, but a busy server may have flushed a part.
     """
 
-    def __init__(self, server, name):
+    def __init__(self, server, name, count):
         super().__init__()
-        self.server, self.name = server, name
-        self.has_crashed = False
+        self.server, self.name, self.left = server, name, count
 
     def handle_request(self, request):
         try:
@@ -202,21 +201,22 @@ class CrashAfterBatch(httpx2.HTTPTransport):
             self.server.database.ensure_running()
             raise
         is_batch = request.method == "POST" and re.search("batch/objects|BatchObjects", request.url.path)
-        if is_batch and not self.has_crashed and re.search(rf"{self.name}(?!_)".encode(), request.content):
-            response.read()
-            self.has_crashed = True
-            kill(self.server)
-            for log in graph_logs(self.server, self.name):
-                log.write_bytes(b"")
+        if is_batch and re.search(rf"{self.name}(?!_)".encode(), request.content):
+            self.left -= 1
+            if self.left == 0:
+                response.read()
+                kill(self.server)
+                for log in graph_logs(self.server, self.name):
+                    log.write_bytes(b"")
         return response
 
 
 @contextmanager
-def crashing_client(server, name):
-    transport = CrashAfterBatch(server, name)
+def crashing_client(server, name, count=1):
+    transport = CrashAfterBatch(server, name, count)
     with weaviate.Client(server.url, transport=transport) as client:
         yield client
-    assert transport.has_crashed
+    assert transport.left <= 0
 
 
 @on_newest
@@ -239,7 +239,7 @@ def test_a_migration_that_outlasts_a_crash_repairs_what_it_stored_before(alias, 
     with servers.temporary(servers.NEWEST) as server, weaviate.Client(server.url) as reader:
         import_rows(reader, "Note", "Tenants")
 
-        with crashing_client(server, new_class) as client:
+        with crashing_client(server, new_class, 2) as client:  # the first tenant is done by then
             client.schema.apply(notes("Note", "Tenants", "number"), alias=alias)
 
         for tenant in TENANTS:

@@ -8,7 +8,7 @@ import pytest
 import weaviate
 from tests.programs.three_nodes import NODES, ThreeNodes
 from tests.support.definitions import prop, uid
-from tests.support.indexes import assert_searchable, drawn_vector
+from tests.support.indexes import assert_searchable, drawn_vector, missed_by_search
 from tests.support.servers import NEWEST
 
 pytestmark = pytest.mark.starts_server(NEWEST)
@@ -52,10 +52,9 @@ def test_the_vectors_of_an_import_survive_the_crash_of_a_replica_or_of_the_node_
     cluster.kill(2)
     restart(cluster, 2)
 
-    for node in NODES:  # each searches its own replica
+    for node in reversed(NODES):  # each searches its own replica
         with weaviate.Client(cluster.urls[node]) as client:
-            for name in layouts:
-                assert_searchable(client, name)
+            assert {name: len(missed_by_search(client, name)) for name in layouts} == dict.fromkeys(layouts, 0)
 
 
 JOBS = {
