@@ -50,6 +50,11 @@ def convert(swagger: Mapping[str, Any]) -> Json:
     for error in _unknown_keys(swagger, _DOCUMENT, ""):
         omit("Ignored a part of the document", error)
     paths, definitions = _object(swagger.get("paths"), "/paths"), _section(swagger, "definitions")
+    title = info.get("title")
+    if "/meta" not in paths and "weaviate" not in str(title).lower():  # a newer server may change one of them
+        raise CodegenError(f"expected Weaviate's API, found {title!r}", "/info/title")
+    if not definitions:
+        raise CodegenError("expected the models of Weaviate's API, found none", "/definitions")
     shared = _shared_parameters(swagger)
     return {
         "openapi": "3.0.3",

@@ -400,7 +400,7 @@ def test_what_servers_send_beyond_their_document_is_added():
 def test_an_addition_is_made_from_its_version_on(version, added):
     definitions = {"ReplicationConfig": {"type": "object", "properties": {"factor": {"type": "integer"}}}}
 
-    document = canonical(swagger(definitions=definitions, info={"version": version}))
+    document = canonical(swagger(definitions=definitions, info={"title": "Weaviate", "version": version}))
 
     assert ("asyncEnabled" in document["components"]["schemas"]["ReplicationConfig"]["properties"]) is added
 
