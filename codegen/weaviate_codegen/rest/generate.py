@@ -134,7 +134,7 @@ def _minor(version: str) -> list[int]:
 
 def _translate(document: Mapping[str, Any], described: Mapping[str, Any] | None) -> _Translation:
     """Do all that can fail because of a document's content, without writing a file."""
-    from weaviate_codegen.rest.view import model_view, operation_view
+    from weaviate_codegen.rest.view import model_views, operation_view
 
     names = {name.pointer: name for name in name_operations(document)}
     prepared = _prepare(document, tuple(names.values()))
@@ -147,8 +147,7 @@ def _translate(document: Mapping[str, Any], described: Mapping[str, Any] | None)
         for endpoint in collection.endpoints
     ]
     data.endpoint_collections_by_tag.clear()  # `_extra_modules` writes the operations, under our names
-    for model in data.models:
-        model_view(model)
+    model_views(data.models)
     _check_classes(data, {name.tag for name in names.values()})
     plain_modules = plain_json_modules(document)
     _compile(plain_modules)
@@ -277,12 +276,12 @@ def _check_classes(data: GeneratorData, tags: set[str]) -> None:
 
 def _build(project: Project, version: str) -> None:
     """Render the models, and the other modules that openapi-python-client has a place for."""
-    from weaviate_codegen.rest.view import model_view
+    from weaviate_codegen.rest.view import model_views
 
     classes = [item.class_info for item in [*project.openapi.models, *project.openapi.enums]]
     known = cast("Json", project.env.globals)
     known |= {
-        "model_view": model_view,
+        "model_views": model_views(project.openapi.models),
         "spec_version": version,
         "classes": sorted((item.module_name, item.name) for item in classes),
     }

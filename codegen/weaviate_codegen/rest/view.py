@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import textwrap
 import unicodedata
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from openapi_python_client.parser.properties import LiteralEnumProperty, ModelProperty
@@ -17,7 +17,7 @@ from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.rest.summaries import safe_text
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
+    from collections.abc import Iterable, Iterator, Mapping
 
     from openapi_python_client.parser.openapi import Endpoint
     from openapi_python_client.parser.properties.protocol import PropertyProtocol
@@ -54,7 +54,11 @@ class FieldView:
 
 @dataclass(frozen=True, slots=True)
 class ModelView:
-    """A model with its fields and additional properties. `models` and `enums` are (module, class) pairs to import."""
+    """A model with its fields and additional properties. `models` and `enums` are (module, class) pairs to import.
+
+    `circular_models` lead back to this model. Their import waits for a call, because two threads could load such
+    modules at the same moment, and one would use the other's before it has ended.
+    """
 
     name: str
     fields: tuple[FieldView, ...]
@@ -63,6 +67,7 @@ class ModelView:
     additional_write: str
     models: tuple[tuple[str, str], ...]
     enums: tuple[tuple[str, str], ...]
+    circular_models: tuple[tuple[str, str], ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,8 +123,29 @@ class OperationView:
         return " | ".join(sorted({answer.type for answer in self.answers}, key=lambda name: (name == "None", name)))
 
 
-def model_view(model: ModelProperty) -> ModelView:
-    """Return the template data of a model."""
+def model_views(models: Iterable[ModelProperty]) -> dict[str, ModelView]:
+    """Return the template data of the models, by their class names."""
+    views = {view.name: view for view in map(_model_view, models)}
+    for name, view in views.items():
+        circular = tuple(each for each in view.models if name in _reached_from(each[1], views))
+        others = tuple(each for each in view.models if each not in circular)
+        views[name] = replace(view, models=others, circular_models=circular)
+    return views
+
+
+def _reached_from(start: str, views: Mapping[str, ModelView]) -> set[str]:
+    """Return the name of a model, and those of all models that it refers to, also through others."""
+    reached: set[str] = set()
+    waiting = [start]
+    while waiting:
+        name = waiting.pop()
+        if name in views and name not in reached:
+            reached.add(name)
+            waiting += [other for _, other in (*views[name].models, *views[name].circular_models)]
+    return reached
+
+
+def _model_view(model: ModelProperty) -> ModelView:
     properties = properties_of(model)
     more = model.additional_properties
     needed = [*properties, *([more] if more is not None else [])]

@@ -13,6 +13,8 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
     from typing import Self
 
+    from .search_result_reference_references import SearchResultReferenceReferences
+
 
 @define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class SearchResultReference(Model):
@@ -35,6 +37,8 @@ class SearchResultReference(Model):
 
     @classmethod
     def from_dict(cls, source: Mapping[str, Any]) -> Self:
+        from .search_result_reference_references import SearchResultReferenceReferences
+
         rest = dict(source)
         take = rest.pop
         return cls(
@@ -52,4 +56,3 @@ class SearchResultReference(Model):
 
 from .search_result_reference_metadata import SearchResultReferenceMetadata
 from .search_result_reference_properties import SearchResultReferenceProperties
-from .search_result_reference_references import SearchResultReferenceReferences

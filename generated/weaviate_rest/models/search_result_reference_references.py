@@ -13,6 +13,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
     from typing import Self
 
+    from .search_result_reference import SearchResultReference
+
 
 @define(kw_only=True, eq=False, repr=False, getstate_setstate=False)
 class SearchResultReferenceReferences(Model):
@@ -24,6 +26,8 @@ class SearchResultReferenceReferences(Model):
 
     @classmethod
     def from_dict(cls, source: Mapping[str, Any]) -> Self:
+        from .search_result_reference import SearchResultReference
+
         rest = dict(source)
         return cls(
             additional_properties={
@@ -43,6 +47,3 @@ class SearchResultReferenceReferences(Model):
 
     def __len__(self) -> int:
         return len(self.additional_properties)
-
-
-from .search_result_reference import SearchResultReference
