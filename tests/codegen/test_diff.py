@@ -325,10 +325,9 @@ def command(*arguments):
 def test_breaking_changes_come_first_and_give_status_1(tmp_path, capsys):
     old, new = tmp_path / "old.json", tmp_path / "new.json"
     old.write_text(json.dumps(model(properties={"a": STRING, "z": STRING})), encoding="utf-8")
-    new.write_text(
-        json.dumps(model(properties={"b": STRING, "z": {"type": "integer"}}) | {"info": {"version": "1.37.1"}}),
-        encoding="utf-8",
-    )
+    changed = model(properties={"b": STRING, "z": {"type": "integer"}})
+    changed["info"]["version"] = "1.37.1"
+    new.write_text(json.dumps(changed), encoding="utf-8")
 
     assert command(old, new) == 1
 
