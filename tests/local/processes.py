@@ -14,7 +14,7 @@ from tests.support.tools import environment
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-READY = re.compile(r"Weaviate 1\.39\.0 in local mode is ready at (http://\S+) \((.+)\)\n")
+READY = re.compile(r"Weaviate 1\.41\.3 in local mode is ready at (http://\S+) \((.+)\)\n")
 
 
 @dataclass

@@ -123,7 +123,7 @@ def test_a_beacon_of_another_class_is_searched_by_its_vector(proxy):
 
 def test_every_message_of_a_query_has_the_tenant(proxy):
     client = proxy.client(choice="search")
-    client.schema.create_class({"class": "Note", "multiTenancyConfig": {"enabled": True}})
+    client.schema.create_class({"class": "Note", "vectorizer": "none", "multiTenancyConfig": {"enabled": True}})
     client.schema.add_class_tenants("Note", [weaviate.Tenant("ann")])
     for n, title in enumerate("bdac"):
         client.data_object.create({"title": title}, "Note", vector=[1, n], tenant="ann")
