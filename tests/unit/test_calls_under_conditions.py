@@ -58,10 +58,10 @@ batch.flush                          1       1      1      2      1        1!   
 batch.import_objects                 3       3      3      3      4        4!    1!     3     4                5
 batch.import_objects:skip            3       3      3      3      3       10!     6     3     3                3
 batch.import_objects:skip_many       3       3      3      3      3       10!     6     3     3                3
-batch.update_objects                 2       4      2      2      4        2!     2     2     4                4
-batch.update_objects:upsert          5      10      5      5      7        3!     5     5    11                7
-batch.update_objects:where           4       6      4      4      4        5!     5     4     6                6
-batch.update_objects:exact           4       6      4      4      4        7!    2!     4     6                6
+batch.update_objects                 2       2      2      2      4        2!     2     2     2                4
+batch.update_objects:upsert          5       5      5      5      7        3!     5     5     5                7
+batch.update_objects:where           4       4      4      4      4        5!     5     4     4                4
+batch.update_objects:exact           4       4      4      4      4        7!    2!     4     4                4
 batch.delete_objects                 3       3      3      3      3        4!     3     3     3                3
 batch.delete_objects:all             3       3      3      3      3        4!     3     3     3                3
 batch.delete_objects:words           4       4      4      4      4        4!     4     4     4                4
@@ -190,10 +190,10 @@ batch.flush                                           1                     2   
 batch.import_objects                                  5                    10         6                      8
 batch.import_objects:skip                             7                    14         6                      9
 batch.import_objects:skip_many                        7                    14         6                      9
-batch.update_objects                                  2                     8         5                      5
-batch.update_objects:upsert                           5                    18         8                      8
-batch.update_objects:where                          11w                   21w         7                     14
-batch.update_objects:exact                          11w                   21w         7                     14
+batch.update_objects                                  2                     4         5                      5
+batch.update_objects:upsert                           5                     9         8                      8
+batch.update_objects:where                          11w                   18w         7                     14
+batch.update_objects:exact                          11w                   18w         7                     14
 batch.delete_objects                                  5                    9!         3                      5
 batch.delete_objects:all                              5                    14         3                      5
 batch.delete_objects:words                           10                   14!         4                     10
