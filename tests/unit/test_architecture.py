@@ -36,7 +36,10 @@ def test_nothing_imports_from_a_conftest_or_from_a_test_file():
 
 @pytest.mark.exhaustive
 def test_no_modules_import_each_other_in_a_circle():
-    assert architecture.import_circle(architecture.read(source_folders())) == []
+    """Generated models are as recursive as the server's description. They import each other only in a call."""
+    modules = [each for each in architecture.read(source_folders()) if "weaviate_rest/models/" not in each.path]
+
+    assert architecture.import_circle(modules) == []
 
 
 def test_annotations_make_no_new_circle():
