@@ -15,6 +15,7 @@ from weaviate._core.definitions import (
     section,
     vector_title,
     vectorizers,
+    vectors_by_name,
     without_dropped_vectors,
 )
 from weaviate._server import empty_rq, schema_calls
@@ -32,6 +33,8 @@ if TYPE_CHECKING:
 
 _FIRST_VERSION = (1, 40)
 """Weaviate 1.39 has the endpoint only as an experiment, which is off by default."""
+
+_DAMAGES_RQ = "The class is copied, because a drop in place can damage the empty index with RQ of {}."
 
 _POLL_SECONDS = 1.0
 _MOST_SECONDS = 600
@@ -60,11 +63,10 @@ def why_drop_needs_copy(
         return "The class is copied, because a drop in place would not reach its inactive tenants."
     if not (yield from gate.can_drop_vectors(stored["class"])):
         return "The class is copied, because the server does not drop vectors in place."
+    if added := empty_rq.rq_vectors(planned) - vectors_by_name(stored).keys():  # the drop comes after them
+        return _DAMAGES_RQ.format(vector_title(min(added)))
     if index := (yield from empty_rq.endangered_index(stored, planned)):
-        return (
-            f"The class is copied, because a drop in place can damage the empty index with RQ of "
-            f"{vector_title(index.vector)}{index.place}."
-        )
+        return _DAMAGES_RQ.format(vector_title(index.vector) + index.place)
     return None
 
 

@@ -126,25 +126,37 @@ def test_a_backup_can_be_restored_after_the_last_vector_of_a_module_was_dropped(
     assert vectors_of(client, name) == KEPT
 
 
-def test_an_interrupted_drop_is_named_and_the_next_run_makes_the_other_changes(client, url):
-    class RefusesProperties(httpx.HTTPTransport):
+def test_an_interrupted_drop_is_named_and_the_next_plan_has_the_rest(client, url):
+    class RefusesTheSecondDrop(httpx.HTTPTransport):
         def handle_request(self, request):
-            if request.url.path.endswith("/properties"):
+            if request.url.path.endswith("/vectors/older/index"):
                 return httpx.Response(403, json={"error": [{"message": "forbidden"}]})
             return super().handle_request(request)
 
-    fill(client, wanted("Note", "old", "new"))
-    changed = wanted("Note", "new")
-    changed["properties"].append(prop("year", "int"))
-    with weaviate.Client(url, transport=RefusesProperties()) as limited, pytest.raises(WeaviateBaseError) as caught:
-        limited.schema.apply(changed, drop=["Note.old"])
+    fill(client, wanted("Note", "old", "older", "new"))
+    changed, drop = wanted("Note", "new"), ["Note.old", "Note.older"]
+    with weaviate.Client(url, transport=RefusesTheSecondDrop()) as limited, pytest.raises(WeaviateBaseError) as caught:
+        limited.schema.apply(changed, drop=drop)
     assert "These changes of Note took effect: drop the vector old with its values." in caught.value.__notes__
 
-    plan = client.schema.apply(changed, drop=["Note.old"])
+    (plan,) = client.schema.diff(changed, drop=drop).classes
 
-    assert [change.text for change in plan.classes[0].changes] == ["add year (int)"]
-    assert classes_like(client, "Note") == ["Note"]
-    assert not client.schema.diff(changed, drop=["Note.old"])
+    assert [(change.takes, change.text) for change in plan.changes] == [
+        ("call", "drop the vector older with its values")
+    ]
+
+
+@pytest.mark.parametrize("name", ["Note", "Other"])
+def test_the_vector_stays_if_the_server_rejects_another_change(client, name):
+    fill(client, wanted("Note", "old", "new"))
+    fill(client, wanted("Other", "new"), vectors=["new"])
+    classes = {each: wanted(each, "new") for each in ("Note", "Other")}
+    classes[name]["invertedIndexConfig"] = {"bm25": {"b": 7}}
+
+    with pytest.raises(WeaviateBaseError, match="BM25"):
+        client.schema.apply({"classes": [*classes.values()]}, drop=["Note.old"])
+
+    assert len(nearest(client, "Note", "old")) == 5
 
 
 def test_a_preview_and_a_run_without_the_switch_drop_nothing(client):
@@ -251,3 +263,24 @@ def test_an_empty_index_with_rq_is_spared(client):
 
     assert costs(plan) == {"copy"}
     assert "can damage the empty index with RQ of the vector new" in plan.classes[0].effects[0]
+
+
+def test_a_new_index_with_rq_is_spared(client):
+    compressed = OWN | {"vectorIndexConfig": {"rq": {"enabled": True}}}
+    fill(client, wanted("Note", "old"), vectors=["old"])
+
+    plan = client.schema.diff(wanted("Note", vectorConfig={"new": compressed}), drop=["Note.old"])
+
+    assert "can damage the empty index with RQ of the vector new" in plan.classes[0].effects[0]
+
+
+@pytest.mark.stress
+def test_an_empty_index_with_rq_that_is_dropped_stops_no_other_change(client):
+    compressed = OWN | {"vectorIndexConfig": {"rq": {"enabled": True}}}
+    fill(client, wanted("Note", vectorConfig={"old": compressed, "new": OWN}), vectors=["new"])
+
+    plan = client.schema.apply(wanted("Note", "new", description="Changed"), drop=["Note.old"])
+
+    assert costs(plan) == {"call"}
+    assert client.schema.get("Note")["vectorConfig"].keys() == {"new"}
+    assert vectors_of(client, "Note") == KEPT
