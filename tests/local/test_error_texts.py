@@ -35,3 +35,12 @@ def test_programs_that_page_recognize_the_end_by_the_text(client: weaviate.Clien
     answer = client.query.get("Article", ["title"]).with_limit(100).with_offset(10_000).do()
 
     assert "query maximum results exceeded" in answer["errors"][0]["message"]
+
+
+def test_a_refused_sort_names_the_property_as_it_was_given():
+    with weaviate.Client(":memory:") as client:
+        client.schema.create_class({"class": "Note", "properties": [{"name": "owner", "dataType": ["uuid"]}]})
+
+        answer = client.query.get("Note", ["owner"]).with_sort({"path": ["owner"], "order": "asc"}).do()
+
+    assert answer["errors"][0]["message"] == "can't sort by 'owner': its data type is uuid"

@@ -64,7 +64,7 @@ def _key_of(collection: Collection, path: Sequence[str]) -> Callable[[StoredObje
     definition = collection.require_property(name.partition(".")[0])
     base = base_type_of(definition)
     if is_reference(definition) or base == "uuid":
-        raise Refusal(f"can't sort by '{name}': its data type is {data_type_of(definition)}")
+        raise Refusal(f"can't sort by '{definition['name']}': its data type is {data_type_of(definition)}")
     if base == "object" or "." in name:
         return None
     return _key_of_values(name, COMPARED.get(base, lambda value: value))
