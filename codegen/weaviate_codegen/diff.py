@@ -87,7 +87,7 @@ def _load(source: str, access: Access) -> tuple[str, str, Any]:
         if not isinstance(found["facts"], dict) or "weaviate" not in found:
             raise CodegenError("not a stored document: expected a server version and facts", source)
         omissions.recall(found, source)
-        return (_GRAPHQL if "classes" in found else "messages"), found["weaviate"], found["facts"]
+        return (_GRAPHQL if "classes" in found else "messages"), found["weaviate"], cast("Json", found["facts"])
     document = openapi.load(source, access)
     return REST, document["info"]["version"], document
 

@@ -6,14 +6,12 @@ from functools import cache, cached_property
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import release_numbers
+from weaviate.version import TRANSLATED
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from weaviate.connect.generated_api import PicklableModule
-
-TRANSLATED = (1, 41, 3)
-"""The server version whose fields `weaviate.search` translates by hand. Newer fields are matched by name."""
 
 
 class MessageTables:

@@ -7,13 +7,13 @@ from collections.abc import Iterable
 from dataclasses import dataclass, fields
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 
-from weaviate_rest.types import UNSET, Unset
-
 from weaviate._core.arguments import check_type, class_name_of, type_name
 from weaviate.connect.operations import require_server
 from weaviate.types import is_text
 
 if TYPE_CHECKING:
+    from types import EllipsisType
+
     from weaviate.types import ClassName, JsonObject
 
 _KEYS = {
@@ -215,13 +215,13 @@ class Permissions:
         return _allowed("mcp", actions)
 
     @staticmethod
-    def backups(class_name: ClassName, *, read: bool | Unset = UNSET) -> list[Permission]:
+    def backups(class_name: ClassName, *, read: bool | EllipsisType = ...) -> list[Permission]:
         """Return the permission to create, restore, cancel and list backups of classes.
 
         With `read=True`, it only allows listing backups and reading their status (server 1.39.10 and later).
         `read=False` allows nothing, and raises an error.
         """
-        actions = {"manage": True} if isinstance(read, Unset) else {"read": read}
+        actions = {"manage": True} if read is ... else {"read": read}
         return _allowed("backups", actions, class_name=class_name_of(class_name))
 
     @staticmethod

@@ -105,8 +105,8 @@ def schema(value: Any, at: str) -> Json:
     except CodegenError as error:
         omit(f"Typed {name_at(at)} as Any", error)
         return {}
-    for error in _unknown_keys(value, _SCHEMA, at):
-        ignore_rule(result, at, error)
+    for unknown in _unknown_keys(value, _SCHEMA, at):
+        ignore_rule(result, at, unknown)
     return result
 
 
@@ -175,8 +175,8 @@ def _path_item(value: Any, at: str, swagger: Mapping[str, Any], shared: Json) ->
     except CodegenError as error:
         omit(f"Left out {name_at(at)}", error)
         return {}
-    for error in _unknown_keys(item, {*METHODS, "parameters"}, at):
-        omit(f"Left out a part of {name_at(at)}", error)
+    for unknown in _unknown_keys(item, {*METHODS, "parameters"}, at):
+        omit(f"Left out a part of {name_at(at)}", unknown)
     result: Json = {}
     for method in filter(item.__contains__, METHODS):
         place = pointer(at, method)
