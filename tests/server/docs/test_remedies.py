@@ -11,6 +11,8 @@ from tests.support import local_mode, servers
 from tests.support.definitions import prop, rows_in, uid
 from tests.support.indexes import assert_searchable, drawn_vector
 from tests.support.servers import NEWEST
+from weaviate._core.arguments import release_numbers
+from weaviate._core.server_faults import STALE_STATE
 from weaviate.cli.command_line import main
 
 pytestmark = pytest.mark.not_for(*local_mode.BACK_ENDS, reason="the bugs are those of real servers")
@@ -77,7 +79,8 @@ def test_reading_the_matches_saves_a_text_that_only_had_the_length(client, make_
         if not row["title"]:
             client.data_object.delete(row["_additional"]["id"], name)
 
-    assert {row["_additional"]["id"] for row in matches} == {empty, filled}
+    is_stale = STALE_STATE.is_in(release_numbers(client.get_meta()["version"]))
+    assert {row["_additional"]["id"] for row in matches} == ({empty, filled} if is_stale else {empty})
     assert stored_uuids(client, name) == {filled}
 
 
