@@ -177,7 +177,7 @@ def test_a_role_for_a_pattern_needs_the_name_of_a_migrated_class(admin, backup_i
 @pytest.mark.starts_server(NEWEST)
 def test_a_key_that_lists_no_aliases_learns_that_a_name_stays_on_the_damaged_class(admin, backup_id):
     back_up_and_damage(admin, "Entry", backup_id)
-    job = user_with(admin, Permissions.backups("*"))
+    job = user_with(admin, Permissions.backups("*") + Permissions.classes("Entry*", read=True))
 
     with pytest.raises(BackupFailedException, match=r"call alias\.update\('Entry', 'Entry_v2'\)"):
         restore(job, backup_id, include_classes="Entry")
