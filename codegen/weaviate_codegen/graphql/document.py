@@ -30,6 +30,7 @@ from weaviate_codegen.graphql.introspection import (
     united,
     version_in,
 )
+from weaviate_codegen.graphql.naming import is_unknown_scalar
 from weaviate_codegen.installed import version_numbers
 from weaviate_codegen.source import Access, endpoint, fetch_json, post_json, read_json
 
@@ -235,10 +236,14 @@ def with_known_types(facts: Facts, known: Facts) -> Facts:
     """Return `facts` with the known types of the paths that could not be translated. The client relies on them."""
     result = dict(facts)
     for path, type_ in facts.items():
-        if type_ == JSON and known.get(path, JSON) != JSON:
+        if _is_untyped(path, type_) and not _is_untyped(path, known.get(path, JSON)):
             omissions.omit(f"Used the installed type of {path}, in place of Any", CodegenError("the client needs it"))
             result |= {below: known[below] for below in known if f"{below}.".startswith(f"{path}.")}
     return result
+
+
+def _is_untyped(path: str, type_: str) -> bool:
+    return type_ == JSON or is_unknown_scalar(path, type_)
 
 
 def _order(document: Document) -> tuple[int, ...]:

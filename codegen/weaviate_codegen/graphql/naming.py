@@ -122,6 +122,11 @@ class Naming:
         self._name_of |= dict.fromkeys(paths, name)
 
 
+def is_unknown_scalar(path: str, type_: str) -> bool:
+    """Return True if the type at `path` is a custom scalar for which `scalar_name` has no name."""
+    return type_.strip("[]!") == "scalar" and steps(path)[-1] not in _SCALARS
+
+
 def scalar_name(path: str) -> str:
     """Return the name of the custom scalar at `path`."""
     field = steps(path)[-1]

@@ -49,6 +49,16 @@ def test_an_unknown_scalar_takes_any_value(run):
         assert "color:{red:1}" in client.query.get("Note", ["body"]).with_argument("color", {"red": 1}).build()
 
 
+def test_a_known_argument_with_an_unknown_scalar_keeps_its_installed_type(run):
+    def change_limit(types):
+        named(arguments(types, "Note"), "limit")["type"] = reference("TextGetObjectsNote")
+
+    package, lines = run(change_limit)
+
+    assert lines == ["Used the installed type of Get.limit, in place of Any: the client needs it"]
+    assert package.tables.GET_ARGUMENTS["limit"] == "Int"
+
+
 def test_a_union_and_a_result_that_contains_itself_are_any(run):
     def add_results(types):
         types["NoteAdditionalGroupGroupedBy"]["kind"] = "UNION"
