@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._server.patience import Patience
 from weaviate.connect.flow import BackgroundTasks, Flow
+from weaviate.data.index_flush import hurried_connection
 from weaviate.data.index_gaps import checking_connection
 from weaviate.files.jobs.job_runs import _LOG, T, _is_input_error
 from weaviate.files.jobs.waiting import TaskWaiting, cleaning_up, reads_files
@@ -155,6 +156,10 @@ class AsyncImportRun(AsyncJobRun):
         await self._engine.flush_after(error)
         with cleaning_up(error):
             await self._with_spool(partial(self._bulk.explain, error))
+        if (earlier := self._bulk.earlier).is_due and isinstance(error, Exception):
+            hurried = hurried_connection(self._connection)
+            level = self._engine.settings.consistency_level
+            await hurried.run(earlier.finish_after(error, level, self._engine.sizer.last_seconds))
 
     async def _embed(self, *, is_last: bool) -> None:
         """Make the due calls of `Embed`, and queue the rows of each before the next. Older queued objects go first."""
@@ -234,6 +239,9 @@ class AsyncUpdateRun(AsyncJobRun):
         except BaseException as error:
             lanes.stop(error)
             self._background.cancel()
+        if lanes.written and isinstance(lanes.error, Exception):
+            hurried = hurried_connection(self._connection)
+            await hurried.run(update.finish_after(lanes.error))
         return update.report()
 
     async def _send_items(self, update: BulkUpdate, advance: Callable[[int], None]) -> None:

@@ -22,7 +22,7 @@ from weaviate._core.uuids import PackedUuids
 from weaviate._server.patience import Patience
 from weaviate._server.schema_calls import read_class
 from weaviate.connect.flow import Pause
-from weaviate.data.index_flush import try_to_flush
+from weaviate.data.index_flush import flush_after_error, flush_indexes, try_to_flush
 from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, log_gaps, repair_call
 from weaviate.exceptions import WeaviateBaseError
 
@@ -57,6 +57,7 @@ class IndexLedger:
         self._count = 0
         self._file: IO[bytes] | None = None
         self._offsets: list[int] = []
+        self._is_finished = False
 
     def __bool__(self) -> bool:
         return bool(self._definitions)
@@ -101,9 +102,9 @@ class IndexLedger:
         Run this on a `checking_connection`. `level` is the consistency level of the job, and `request_seconds` the
         duration of its last batch.
         """
-        if flushes and level != "ALL" and (yield from self._has_replicas()):
-            # Below ALL, a write is acknowledged while a replica still indexes it. No request shows when that ends.
-            yield Pause(min(max(2 * request_seconds, _SHORTEST_LAG), _LONGEST_LAG))
+        self._is_finished = True
+        if flushes:
+            yield from self._wait_for_replicas(level, request_seconds)
         is_flushed = not flushes or (yield from self._flush(level))
         if is_flushed and self._connection.outages.count == self._outages:
             return
@@ -112,6 +113,23 @@ class IndexLedger:
             yield from self._flush(level)
         if problems:
             raise WeaviateBaseError(f"All rows are sent, but {'. And '.join(problems)}")
+
+    def finish_after(self, error: BaseException, level: str | None, request_seconds: float = 0.0) -> Flow[None]:
+        """Flush what a job has stored before it ends with `error`. Run this on a `hurried_connection`."""
+        if not self._is_finished:
+            flush = self._flush_until_failure(level, request_seconds)
+            yield from flush_after_error(self._connection, error, self._outages, flush)
+
+    def _flush_until_failure(self, level: str | None, request_seconds: float) -> Flow[None]:
+        yield from self._wait_for_replicas(level, request_seconds)
+        for part in self._parts():
+            for name, written in part.items():
+                yield from flush_indexes(self._connection, name, written, level, self._definitions[name])
+
+    def _wait_for_replicas(self, level: str | None, request_seconds: float) -> Flow[None]:
+        """Below ALL, a write is acknowledged while a replica still indexes it. No request shows when that ends."""
+        if level != "ALL" and (yield from self._has_replicas()):
+            yield Pause(min(max(2 * request_seconds, _SHORTEST_LAG), _LONGEST_LAG))
 
     def _has_replicas(self) -> Flow[bool]:
         """Return True if a class has replicas. Read the classes that the job has created, for the server's defaults."""

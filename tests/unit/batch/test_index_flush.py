@@ -229,3 +229,72 @@ def test_a_tenant_that_is_deactivated_during_an_import_of_several_stays_inactive
         assert main(["import", str(path), "--url", url]) == 0
 
     assert sorted(server.flushes()) == [("Note", "anna"), ("Note", "carl")]
+
+
+def test_the_only_tenant_of_an_import_stays_inactive_if_it_was_deactivated_meanwhile():
+    server = DamagedIndex(TENANTS)
+    inactive = weaviate.Tenant("anna", weaviate.TenantActivityStatus.COLD)
+
+    def deactivate(request):
+        if request.method != "POST" and server.batches():
+            server.near.schema.update_class_tenants("Note", [inactive])
+
+    server.fault = deactivate
+
+    server.client().batch.import_objects(ROWS, "Note", tenant="anna")
+
+    assert server.dry_runs() == []
+
+
+def test_a_key_that_may_not_read_its_tenant_still_flushes_it():
+    server = DamagedIndex(TENANTS)
+    server.fault = lambda request: answer(403) if "/tenants/anna" in request.target and server.batches() else None
+
+    server.client().batch.import_objects(ROWS, "Note", tenant="anna")
+
+    assert server.flushes() == [("Note", "anna")]
+
+
+def rows_and_then(error, rows=ROWS):
+    yield from rows
+    raise error
+
+
+@pytest.mark.parametrize("error", [KeyError("mine"), WeaviateBaseError("another server")], ids=repr)
+def test_an_import_whose_source_raises_flushes_the_stored_rows(error):
+    server = DamagedIndex()
+
+    with pytest.raises(type(error)) as caught:
+        server.client().batch.import_objects(rows_and_then(error), "Note")
+
+    assert (caught.value, server.flushes()) == (error, [("Note", None)])
+
+
+def test_an_update_whose_source_raises_flushes_the_stored_places():
+    server = DamagedIndex(NOTES | {"properties": [*NOTES["properties"], prop("at", "geoCoordinates")]})
+    server.fill(ROWS)
+    rows = [{"id": uid(0), "at": {"latitude": 1.0, "longitude": 2.0}}]
+
+    with pytest.raises(KeyError, match="mine"):
+        server.client().batch.update_objects("Note", rows_and_then(KeyError("mine"), rows))
+
+    assert server.flushes() == [("Note", None)]
+
+
+def test_a_flush_that_fails_after_an_error_is_sent_once_and_does_not_hide_that_error():
+    server = DamagedIndex()
+    server.fault = refusing("DELETE", "/batch/objects", 503)
+
+    with pytest.raises(KeyError, match="mine") as caught:
+        server.client().batch.import_objects(rows_and_then(KeyError("mine")), "Note")
+
+    assert (caught.value.result.stored, len(server.dry_runs())) == (3, 1)
+
+
+def test_ctrl_c_waits_for_no_flush():
+    server = DamagedIndex()
+
+    with pytest.raises(KeyboardInterrupt):
+        server.client().batch.import_objects(rows_and_then(KeyboardInterrupt()), "Note")
+
+    assert server.dry_runs() == []

@@ -14,7 +14,7 @@ from tests.support.cut_writes import (
     skip_waits,
 )
 from tests.support.definitions import ids, stored, uid
-from tests.support.stand_ins import serving
+from tests.support.stand_ins import answer, serving
 from weaviate.connect import Deadline
 
 ROWS = note_rows(20)
@@ -153,3 +153,13 @@ def test_an_island_with_objects_of_other_programs_is_reported_and_not_written(co
 
     assert (done.status, target.reindexed, target.patched()) == (1, [], [])
     assert "call schema.repair_index('Note')" in done.err
+
+
+def test_a_copy_that_fails_in_a_later_class_flushes_the_earlier_one(source, target, copy):
+    source.near.schema.create_class(NOTES | {"class": "Other"})
+    source.fault = lambda request: answer(401) if target.batches() and "Other" in request.target else None
+
+    copy()
+
+    assert ("Note", None) in target.flushes()
+    assert len(stored(target.near, "Note")) == 20

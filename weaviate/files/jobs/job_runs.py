@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 from weaviate._server.patience import Patience
 from weaviate.connect.flow import BackgroundThreads, Flow
+from weaviate.data.index_flush import hurried_connection
 from weaviate.data.index_gaps import checking_connection
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.jobs.waiting import ThreadWaiting, cleaning_up, reads_files
@@ -151,6 +152,10 @@ class ImportRun(JobRun):
         self._engine.flush_after(error)
         with cleaning_up(error):
             self._with_spool(partial(self._bulk.explain, error))
+        if (earlier := self._bulk.earlier).is_due and isinstance(error, Exception):
+            hurried = hurried_connection(self._connection)
+            level = self._engine.settings.consistency_level
+            hurried.run(earlier.finish_after(error, level, self._engine.sizer.last_seconds))
 
     def _embed(self, *, is_last: bool) -> None:
         """Make the due calls of `Embed`, and queue the rows of each before the next. Older queued objects go first."""
@@ -230,6 +235,9 @@ class UpdateRun(JobRun):
         except BaseException as error:  # noqa: BLE001 - raised by `report`
             lanes.stop(error)
             self._background.cancel()
+        if lanes.written and isinstance(lanes.error, Exception):
+            hurried = hurried_connection(self._connection)
+            hurried.run(update.finish_after(lanes.error))
         return update.report()
 
     def _send_items(self, update: BulkUpdate, advance: Callable[[int], None]) -> None:

@@ -70,6 +70,10 @@ class EarlierRows:
         if problems:
             raise WeaviateBaseError(f"All rows are sent or skipped, but {'. And '.join(problems)}")
 
+    def finish_after(self, error: BaseException, level: str | None, request_seconds: float) -> Flow[None]:
+        """Flush the indexes that the import has written to before it ends with `error`."""
+        return self._written.finish_after(error, level, request_seconds)
+
 
 def _find_gaps(connection: BaseConnection, destination: Destination, uuids: PackedUuids) -> Flow[list[str]]:
     """Return the objects that an index lacks. A check that fails is only logged, because nothing points to a cut."""
