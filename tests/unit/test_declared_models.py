@@ -197,7 +197,7 @@ def test_multi_vectors_and_the_check_against_the_schema_work_with_several_querie
 
 def test_an_update_with_an_empty_vector_removes_the_vector_in_local_mode_too():
     with weaviate.Client(":memory:") as client:
-        client.schema.create_class({"class": "Chunk"})  # as on a server, a named vector would stay
+        client.schema.create_class({"class": "Chunk"})  # as on a server, an update can't remove a named vector
         client.data_object.create({"text": "tides"}, "Chunk", ONE, vector_of("tides"))
         client.data_object.update({"text": ""}, "Chunk", ONE, vector=[])
         assert_vectors_fit(client, "Chunk")

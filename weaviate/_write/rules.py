@@ -51,6 +51,7 @@ RULES: tuple[Rule, ...] = (
     vectors.KEPT_TEXT,
     vectors.EMPTIED_VECTOR,
     vectors.KEPT_VALUE,
+    vectors.EMPTY_NAMED_VECTOR,
     vectors.KEPT_EMBEDDING,
     classes.DECLARED_CLASS,
     open_texts.OPEN_TEXTS,

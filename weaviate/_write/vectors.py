@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from operator import length_hint
 from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import has_rows, property_name_of
@@ -181,6 +182,25 @@ KEPT_PART = Rule("stale-vector", PATCHES, marks.NONE, _refuse_kept_part)
 KEPT_TEXT = Rule("stale-vector", {"patch"}, marks.NONE, _refuse_kept_text)
 EMPTIED_VECTOR = Rule("stale-vector", PATCHES, marks.BLANK | marks.EMPTY, _refuse_emptied_vector)
 KEPT_VALUE = Rule("stale-vector", PATCHES, marks.ALWAYS, _refuse_kept_value)
+
+
+def _refuse_empty_named_vector(target: Target, write: Write) -> Flow[None]:
+    """An empty list removes an unnamed vector, but the server ignores it for a named one."""
+    empty = [name for name, vector in write.vectors.items() if length_hint(vector, 1) == 0]
+    if not (empty and target.connection.repairs):
+        return
+    known = vectors_by_name((yield from target.definition()))
+    for given in empty:
+        name = next(iter(known)) if given == UNNAMED and len(known) == 1 else given
+        is_own = name != UNNAMED and name in known and module_of(known[name]) == "none"
+        if is_own and name in vectors_of((yield from target.stored(write)) or {}):
+            raise Refusal(
+                f"an update can't remove {vector_title(name)} of {target.class_name}, because it has a name, so "
+                "searches would still find the object by it. Write the object without it by data_object.replace"
+            )
+
+
+EMPTY_NAMED_VECTOR = Rule("stale-vector", {"patch"}, marks.ALWAYS, _refuse_empty_named_vector)
 
 
 def _refuse_kept_embedding(target: Target, write: Write) -> Flow[None]:

@@ -135,3 +135,25 @@ def test_an_import_gives_the_shape_of_auto_schema(client):
     for name in by_server, by_import:
         client.schema.delete_class(name)
     assert shapes[0] == shapes[1]
+
+
+@pytest.mark.parametrize("empty", [[], {"default": []}], ids=repr)
+def test_an_update_refuses_to_remove_it_and_replace_does_that(client, name, empty):
+    with pytest.raises(ValueError, match="can't remove the vector default .* data_object.replace"):
+        client.data_object.update({"n": 2}, name, uid(1), vector=empty)
+    assert client.data_object.get_by_id(uid(1), class_name=name)["properties"] == {"n": 1}
+
+    client.data_object.replace({"n": 2}, name, uid(1))
+    client.data_object.update({"n": 3}, name, uid(1), vector=empty)  # nothing is left to remove
+
+    assert rows(client.query.get(name, "n")) == [{"n": 3}]
+    assert not client.data_object.get_by_id(uid(1), class_name=name, with_vector=True).get("vector")
+
+
+def test_the_results_of_a_batch_have_it_as_vector(client, name):
+    results = []
+
+    with client.batch.configure(callback=results.extend) as batch:
+        batch.add_data_object({"n": 2}, name, uid(2), vector=VECTOR)
+
+    assert [result["vector"] for result in results] == [VECTOR]
