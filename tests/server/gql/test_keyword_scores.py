@@ -6,10 +6,10 @@ import pytest
 
 from tests.support.definitions import prop, uid
 
-pytestmark = pytest.mark.only("1.39")  # which local mode follows; 1.40.0-dev has other scores
+pytestmark = pytest.mark.only("1.41")  # which local mode follows; 1.39.0 counts the first object again
 
 
-def test_only_the_first_object_counts_again_in_the_average_length(client, make_class):
+def test_an_unchanged_text_counts_once_in_the_average_length(client, make_class):
     name = make_class(prop("text", "text"), prop("n", "int"))
     client.schema.property.create(name, prop("cites", name))
     for number, words in enumerate([[f"a{n}" for n in range(90)], [f"b{n}" for n in range(30)]]):
@@ -21,5 +21,5 @@ def test_only_the_first_object_counts_again_in_the_average_length(client, make_c
         batch.add_reference(uid(0), name, "cites", uid(1), name)
     (row,) = client.query.get(name).with_bm25("b1").with_additional("score").do()["data"]["Get"][name]
 
-    average = (90 + 30 + 90) / 3
+    average = (90 + 30) / 2
     assert float(row["_additional"]["score"]) == pytest.approx(log(2) / (1 + 1.2 * (0.25 + 0.75 * 30 / average)))

@@ -34,14 +34,6 @@ ONLY = ""
 """The tenant name under which a class without multi-tenancy keeps its partition."""
 SHARD_LETTERS = string.ascii_letters + string.digits
 
-FEW_WORDS = 3
-"""The most distinct words for which a server is assumed to recognize an unchanged text in an update.
-
-A server finds the texts equal only if two Go maps list their words in the same order, which is unlikely with more
-words:
-https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/analyzer.go#L187
-"""
-
 
 class NoPartition(Refusal):
     """The error for a request's tenant: it is missing, unknown or inactive, or the class has no multi-tenancy."""
@@ -247,18 +239,18 @@ class Collection:
 
         `new` is None for a delete. On the server, removed texts still count in the average lengths that BM25 uses,
         until it compacts its files. A text that replaces another text counts with the old text's length. Only for
-        document number 0 do both texts count, even if the text is unchanged:
+        document number 0 do both texts count:
         https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/lsmkv/memtable.go#L599-L608
         """
         successor = new.properties if new is not None and new.document == old.document else dict[str, Any]()
         lost = False
         for name, definition in self.searchable.items():
             text = old.properties.get(name)
-            if not text or (old.document and successor.get(name) == text):
+            if not text or successor.get(name) == text:
                 continue
             analyzer = Analyzer.of(definition)
             before, after = tokens_of(text, analyzer), tokens_of(successor.get(name), analyzer)
-            if before and (before != after or len(set(before)) > FEW_WORDS):
+            if before and before != after:
                 uncounted = len(after) if old.document else 0
                 texts, total = partition.left.get(name, (0, 0))
                 partition.left[name] = texts + (not uncounted), total + len(before) - uncounted
