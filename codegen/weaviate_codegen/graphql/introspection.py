@@ -124,7 +124,8 @@ def parse(document: object, where: str, version: str | None) -> Introspection:
         raise CodegenError("not an introspection: expected an answer with __schema", where)
     try:
         types = {type_["name"]: type_ for type_ in schema["types"]}
-        return Introspection(types, schema["queryType"]["name"], version, where)
+        query_type = types[schema["queryType"]["name"]]
+        return Introspection(types, query_type["name"], version, where)
     except (KeyError, TypeError) as error:
         raise CodegenError(f"incomplete introspection: {error}", where) from error
 
