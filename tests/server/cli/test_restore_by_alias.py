@@ -1,4 +1,4 @@
-"""`import --class ALIAS` accepts the rows of the class behind the alias, even with a key that may read neither."""
+"""`import --class ALIAS` accepts the rows of the class behind the alias, if the key may read that class."""
 
 import json
 
@@ -13,7 +13,9 @@ from weaviate.rbac import Permissions
 
 
 @pytest.mark.starts_server(NEWEST)
-def test_a_key_that_may_only_write_restores_rows_by_an_alias(server, tmp_path, monkeypatch):
+def test_a_key_that_lists_no_aliases_restores_rows_by_an_alias_once_it_may_read_the_class(
+    server, tmp_path, monkeypatch
+):
     url = server(NEWEST, SETTINGS).url
     path = tmp_path / "old.jsonl"
     path.write_text(json.dumps({"id": ONE, "title": "Tides", "_additional": {"class": "Restored"}}))
@@ -24,7 +26,10 @@ def test_a_key_that_may_only_write_restores_rows_by_an_alias(server, tmp_path, m
         monkeypatch.setenv("WRITER_KEY", admin.users.create("writer"))
         admin.users.assign_roles("writer", "restoring")
 
-        status = main(["import", str(path), "--class", "Current", "--url", url, "--api-key-env", "WRITER_KEY"])
+        command = ["import", str(path), "--class", "Current", "--url", url, "--api-key-env", "WRITER_KEY"]
+        assert (main(command), stored(admin, "Restored")) == (1, {})
 
-        assert status == 0
+        admin.roles.add_permissions("restoring", Permissions.classes("Restored", read=True))
+
+        assert main(command) == 0
         assert stored(admin, "Restored") == {ONE: {"title": "Tides"}}

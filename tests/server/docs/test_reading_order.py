@@ -142,4 +142,4 @@ def test_the_readme_generates_rest_calls_from_a_server(url, new_folder):
     assert codegen(arguments) == 0
     done = run_python("version.py", cwd=folder)
 
-    assert done.stdout.startswith("1.39."), done.stderr
+    assert done.stdout.startswith(f"{NEWEST}."), done.stderr

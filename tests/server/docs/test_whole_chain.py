@@ -24,7 +24,7 @@ def test_the_builder_and_gql_get_the_same_answer_through_a_generated_package(ser
     assert done.returncode == 0, done.stderr
     model, text, from_builder, from_gql = done.stdout.splitlines()[-4:]
     assert "Queries: the server's GraphQL schema" in done.stderr
-    assert model.startswith("model: Meta 1.39.")
+    assert model.startswith(f"model: Meta {NEWEST}.")
     assert text.startswith("query: {Get{Example_")
     assert (from_builder, from_gql) == ("do: [{'title': 'Tides'}]", "gql: [{'title': 'Tides'}]")
     assert class_names(url) == names_before

@@ -8,6 +8,7 @@ import pytest
 
 import weaviate
 from tests.support.blocking_facade import blocking_client
+from tests.support.cluster import NO_HOST
 from tests.support.definitions import prop, stored, uid
 from tests.support.stand_ins import URL, AsyncTransport, DisguisedLocalMode, ScriptedLocalMode, answer
 from tests.support.tools import generated_module
@@ -92,13 +93,14 @@ def test_343_objects_are_written_back_with_their_vectors_in_a_few_requests(clien
     ("shards", "is_trusted"),
     [
         (answer(200, [{"status": "READY"}]), True),
-        (answer(200, [{"status": "UNAVAILABLE"}]), False),
+        (answer(500, {"error": [{"message": f"shard aBcDeF: {NO_HOST}"}]}), False),
         (answer(403), False),
     ],
     ids=["all answer", "one is away", "the check is refused"],
 )
 def test_objects_that_a_list_lacks_are_read_alone_unless_all_shards_answer(Paper, shards, is_trusted):
     server = DisguisedLocalMode(answers={"/shards": shards})
+    server.version = "1.39.0"  # later releases fail the list itself
     with server.client() as client:
         client.schema.create_class(PAPER | {"shardingConfig": {"desiredCount": 3}})
         for n in range(5):
