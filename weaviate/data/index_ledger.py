@@ -66,7 +66,7 @@ class IndexLedger:
         """Record objects of a class. `definition` is the class as the job has read it from the server, or None."""
         if not (uuids and checks_indexes(self._connection)):
             return
-        name = definition["class"] if definition else name
+        name = (definition or {}).get("class", name)
         self._definitions[name] = definition
         tenants = self._recent.setdefault(name, {})
         if tenant not in tenants:
