@@ -94,6 +94,8 @@ def test_a_description_has_what_the_methods_over_http_use(tmp_path):
     assert messages.read(kept).to_bytes() == kept.read_bytes()
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_check_lists_what_differs_and_changes_nothing(tmp_path, capsys):
     out, kept = tmp_path / "my_messages", tmp_path / "messages.json"
     arguments = ("--proto", proto(tmp_path), "--out", out, "--document", kept)

@@ -156,6 +156,8 @@ def test_a_wheel_gives_the_same_package_as_the_source_and_is_not_run(newer, api,
     assert run(newer.url, Path(api.__file__).parent, "--proto", wheel.filename, "--check") == (0, "")
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("name", ["missing.whl", "other.whl", "folder"])
 def test_what_has_no_definitions_writes_nothing(newer, tmp_path, capsys, name):
     zipfile.ZipFile(tmp_path / "other.whl", "w").close()

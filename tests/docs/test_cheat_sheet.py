@@ -55,6 +55,8 @@ def sheet():
     return load_module("sheet.py")
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_each_line_runs_and_does_its_task(url):
     results = asyncio.run(run_page(PAGE, url))
 

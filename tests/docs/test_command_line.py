@@ -7,6 +7,8 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+import pytest
+
 from tests.support.local_mode import serving
 from weaviate.cli.command_line import main
 
@@ -24,6 +26,8 @@ SERVERS = {
 """The addresses on the page, and the settings of the servers that stand in for them."""
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_commands_run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     text = PAGE.read_text()
     monkeypatch.chdir(tmp_path)

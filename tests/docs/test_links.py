@@ -42,6 +42,8 @@ def source():
     return BETWEEN_STRING_PARTS.sub("", "".join(path.read_text("utf-8") for path in paths))
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_each_link_leads_to_a_file_and_its_heading():
     links = [(page, link) for page in markdown_files() for link in links_of(page)]
 

@@ -11,6 +11,8 @@ from tests.support.local_mode import serving
 pytest.importorskip("fastapi")
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_100_searches_at_once(monkeypatch):
     from examples.typed_library.__main__ import fill
     from examples.typed_library.service import app

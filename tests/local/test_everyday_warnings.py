@@ -105,6 +105,8 @@ def check_readers(client, where, matches):
         assert slugs(client.data_object.iterate(Post, where=where, batch_size=5)) == slugs(matches)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("size", SIZES)
 @pytest.mark.parametrize("has_range_indexes", [False, True], ids=["default indexes", "range indexes"])
 def test_everyday_calls_are_right_without_a_warning(client, size, has_range_indexes):

@@ -27,6 +27,8 @@ def client(path):
         yield client
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_lock_survives_a_copy_of_all_files(client, path, tmp_path_factory):
     shutil.copytree(path.parent, tmp_path_factory.mktemp("copies") / "all")
 

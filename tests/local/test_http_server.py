@@ -121,6 +121,8 @@ def test_an_idle_connection_is_closed(front: HttpServer, monkeypatch: pytest.Mon
         assert connection.recv(65536) == b""
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_many_connections_at_once(front: HttpServer) -> None:
     exchange_with(front.url)("POST", "/v1/schema", {"class": "A"})
 

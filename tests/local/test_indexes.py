@@ -11,6 +11,8 @@ from tests.support.definitions import prop, rows, uid
 WORDS = ["sea", "tide", "İstanbul", "moon", "salt", "海"]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_indexes_that_have_seen_writes_answer_as_new_ones(tmp_path):
     draw = random.Random(1)
 

@@ -184,6 +184,8 @@ def test_a_deleted_file_is_created_again(path: str) -> None:
             assert new.schema.get() == {"classes": []}
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_threads_can_open_and_close_one_file(path: str) -> None:
     def work(first: int) -> None:
         for number in range(first, first + 20):
@@ -210,6 +212,8 @@ def test_a_closed_client_says_so(path: str) -> None:
         client.schema.create_class({"class": "Article"})
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_another_process_cannot_open_the_file(path: str) -> None:
     owner = LocalTransport(path)
     program = f"from weaviate.local import LocalTransport\nLocalTransport({path!r})"

@@ -87,6 +87,8 @@ def test_modules_are_loaded_when_they_are_needed(program: str, absent: set[str])
     assert not absent & set(loaded)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_threads_share_a_client() -> None:
     client = weaviate.Client(":memory:")
 

@@ -128,6 +128,8 @@ def test_an_entry_names_a_file_whose_upgrade_is_tested(release, file):
         needless(release, [replace(RENAMED, file=file)])
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_entry_can_remove_a_name_or_change_its_parameters(release):
     names = "client.rest.meta.get(*verbose=)\nmodels.Gone\nmodels.Tenant\n"
     release.joinpath("rest.txt").write_text(names)

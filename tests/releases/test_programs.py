@@ -27,6 +27,8 @@ def test_every_name_is_still_there_and_takes_the_same_arguments():
     assert_works("public.txt")
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_every_rest_operation_model_and_field_is_still_there():
     assert_works("rest.txt")
 
@@ -41,10 +43,14 @@ def test_the_commands_of_its_tutorial_print_what_it_shows():
     assert_works("tutorial.md")
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_each_line_of_its_cheat_sheet_does_its_task():
     assert_works("cheat-sheet.md")
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_each_input_of_an_import_gives_the_same_objects():
     assert_works("imports.jsonl")
 

@@ -2,6 +2,8 @@
 
 import tomllib
 
+import pytest
+
 from tests.releases.breaks import upgrade_steps
 from tests.releases.releases import HERE
 from tests.support.named_tests import exists
@@ -21,5 +23,7 @@ def test_each_phrase_is_in_exactly_one_step():
     assert [phrase for phrase in TESTS if sum(phrase in step for step in STEPS) != 1] == []
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_each_named_test_exists():
     assert [test for tests in TESTS.values() for test in tests if "::" not in test or not exists(test)] == []

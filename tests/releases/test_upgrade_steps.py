@@ -332,6 +332,8 @@ def test_the_options_of_files_are_imported_from_the_package_of_the_sources(clien
     assert values(client, "Place") == [{"town": "Köln", "street": "Am Hof"}]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_units_of_a_task_are_in_its_dict_and_in_a_package_of_the_older_server(tmp_path, monkeypatch):
     (tasks,) = [each["body"] for each in recorded("1.39") if each["operation"] == "distributedTasks.get"]
     units = tasks["drop-vector-index"][0]["units"]

@@ -137,7 +137,8 @@ def _suits_cloud(test: pytest.Function) -> bool:
 
 
 def _is_slow(test: pytest.Function) -> bool:
-    return test.get_closest_marker("stress") is not None or hasattr(test.obj, "hypothesis")
+    is_stressful = test.get_closest_marker("stress") and not test.get_closest_marker("each_commit")
+    return bool(is_stressful) or hasattr(test.obj, "hypothesis")
 
 
 def _is_covered(row: BackEnd, admitted: set[str]) -> bool:

@@ -21,6 +21,8 @@ def test_the_map_of_the_code_has_every_folder_of_tests():
     assert mapped == folders
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_nothing_imports_from_a_conftest_or_from_a_test_file():
     """Shared code belongs in tests/support, or in a module beside the tests that use it."""
     statement = re.compile(r"^ *(?:from [\w.]+ import|import) (?:\([^)]*\)|.*)", re.MULTILINE)
@@ -42,6 +44,8 @@ def test_no_modules_import_each_other_in_a_circle():
     assert architecture.import_circle(modules) == []
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_annotations_make_no_new_circle():
     known = {
         "weaviate.classes.record",  # `Model.additional` gives models
@@ -65,6 +69,8 @@ def test_a_circle_through_a_lazy_import_is_noticed(tmp_path):
     assert set(circle) == {"weaviate.a", "weaviate.b"}
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_threads_can_import_at_the_same_moment():
     modules = [module for module in architecture.read(source_folders()) if "weaviate_codegen/" not in module.path]
 

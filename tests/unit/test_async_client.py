@@ -255,6 +255,8 @@ def test_one_client_in_several_event_loops():
                 assert answers == [{"version": "1.39.0"}] * 5
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_client_that_is_dropped_closes_its_connections():
     problems = []
 

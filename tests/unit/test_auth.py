@@ -124,6 +124,8 @@ def test_a_token_must_be_text(kind):
         weaviate.Client("http://weaviate.test", kind(5))
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_no_login_code_is_imported_before_it_is_needed():
     script = (
         "import sys, weaviate; weaviate.Client(':memory:', weaviate.auth.AuthApiKey('k'));"

@@ -340,6 +340,8 @@ def test_a_web_page_can_read_that_the_server_is_down():
     assert (response.status_code, response.headers["access-control-allow-origin"]) == (502, "*")
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_introspection_cannot_repeat_the_schema_without_end():
     classes = [{"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]}]
     gateway = BlockingGateway(URL, Server(others=answer(200, {"version": "1.39.0", "classes": classes, "aliases": []})))

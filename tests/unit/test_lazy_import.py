@@ -59,6 +59,8 @@ def test_small_things_load_nothing_heavy(name):
     )
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_client_loads_no_http_library_before_it_has_a_server():
     assert (
         loaded("import weaviate; weaviate.Client") & {"httpcore2", "http.client", "graphql", "weaviate_rest", "numpy"}
@@ -66,10 +68,14 @@ def test_the_client_loads_no_http_library_before_it_has_a_server():
     )
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_code_for_imports_loads_neither_graphql_nor_numpy():
     assert loaded("import weaviate.files.jobs.job_runs") & {"graphql", "numpy"} == set()
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_commands_share_no_code_for_imports():
     assert "asyncio" in loaded("import weaviate.cli.file_import")
     assert "asyncio" not in loaded("import weaviate.cli.command_line")
@@ -91,6 +97,8 @@ def test_a_batch_in_local_mode_does_not_load_graphql():
     assert "graphql" not in loaded("import weaviate; weaviate.Client(':memory:').batch.import_objects([{'n': 1}], 'A')")
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_import_does_not_load_the_code_of_updates():
     program = (
         "import sys, weaviate; weaviate.Client(':memory:').batch.import_objects([{'n': 1}], 'A'); print(*sys.modules)"
@@ -118,6 +126,8 @@ def test_a_client_that_is_left_open_after_an_upload_is_silent_while_python_shuts
     assert done.stderr == ""
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_import_changes_nothing_in_the_process():
     program = """
         import os, sys, threading, warnings
@@ -220,6 +230,8 @@ def test_dir_lists_each_name_once():
     assert dir(weaviate) == sorted(set(dir(weaviate)))
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_modules_of_a_package_are_its_attributes():
     assert loaded("import weaviate; weaviate.schema.properties.Property, weaviate.batch.crud_batch.Batch")
 

@@ -190,6 +190,8 @@ def requests_for_nodes(server):
     return [each for each in server.requests if each.target == NODES]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("status", [403, 404], ids=["a role", "a proxy"])
 def test_without_the_nodes_a_repair_waits_while_fewer_objects_are_missing(status):
     server, connection = queued(65, lambda left: left)
@@ -199,6 +201,8 @@ def test_without_the_nodes_a_repair_waits_while_fewer_objects_are_missing(status
     assert len(requests_for_nodes(server)) == 1
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_repair_ends_once_its_objects_are_indexed_although_others_keep_the_queue_filled():
     server, connection = queued(5, lambda _: 50)
 

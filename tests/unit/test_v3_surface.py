@@ -311,6 +311,8 @@ print(json.dumps(missing))
     assert json.loads(subprocess.check_output([sys.executable, "-c", program], text=True)) == []
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_modules_can_be_imported_from_the_package():
     program = "from weaviate import auth, client, gql, util; print(client.Client.__name__, gql.get.GetBuilder.__name__)"
 

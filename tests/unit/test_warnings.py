@@ -129,6 +129,8 @@ def test_only_deprecations_and_the_warnings_of_v3_lack_our_category():
     assert [each.text for each in others if each not in of_v3] == []
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_no_module_warns_past_the_function_that_sets_the_category():
     direct_call = re.compile(r"\bwarnings\.warn(_explicit)?\(|from warnings import .*\bwarn\b")
 

@@ -197,6 +197,8 @@ def test_the_stub_of_a_large_schema_does_not_make_mypy_list_all_properties(gener
     assert "property0" not in selection
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_no_name_of_the_server_is_written_in_a_stub_of_the_package():
     providers = set(tables.INPUTS["GenerateSingleResult"]) - {"debug", "prompt"}
     of_the_server = {*tables.ENUMS["WhereOperator"], *providers, *tables.ADDITIONAL}

@@ -73,6 +73,8 @@ def test_a_module_of_500_properties_repeats_its_imports_and_works(generate, out,
     assert "_Results" not in out.read_text()  # these aliases would count toward pyright's size limit
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_repeated_imports_stay_in_place_if_a_class_is_added_before_them(generate, out):
     classes = things(60, properties=12)
     generate(classes[1:])
@@ -84,6 +86,8 @@ def test_the_repeated_imports_stay_in_place_if_a_class_is_added_before_them(gene
     assert classes_after_imports(out) == before
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @plain_and_strict
 def test_check_accepts_a_large_module_in_either_form(generate, out, options, monkeypatch):
     classes = things(5, properties=100)

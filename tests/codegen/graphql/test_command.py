@@ -29,6 +29,8 @@ def test_one_introspection_becomes_a_package(tmp_path, capsys):
     assert capsys.readouterr().err.endswith("6 files for Weaviate 1.39\n")
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_several_introspections_are_merged_whatever_their_order(tmp_path):
     sources = [recorded(tmp_path, name) for name in ("1.39-library", "1.24-library", "1.30-modules", "1.39-replicated")]
 
@@ -39,6 +41,8 @@ def test_several_introspections_are_merged_whatever_their_order(tmp_path):
         assert (tmp_path / "one" / name).read_bytes() == (tmp_path / "two" / name).read_bytes()
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_kept_documents_are_as_good_as_introspections(tmp_path):
     source = recorded(tmp_path, "1.39-library")
 
@@ -57,6 +61,8 @@ def test_a_files_path_is_nowhere_in_the_output(tmp_path):
     assert not any(str(tmp_path) in path.read_text() for path in written_files)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_check_lists_what_differs_and_changes_nothing(tmp_path, capsys):
     source, out, kept = recorded(tmp_path, "1.39-library"), tmp_path / "queries", tmp_path / "kept.json"
     arguments = ("--introspection", source, "--out", out, "--document", kept)
@@ -112,6 +118,8 @@ FAILURES = {
 }
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize(("damage", "reason"), FAILURES.values(), ids=FAILURES)
 def test_a_bad_source_gives_one_message_and_leaves_the_output_alone(tmp_path, capsys, damage, reason):
     out = tmp_path / "queries"
@@ -175,6 +183,8 @@ def test_a_folder_whose_name_no_package_can_have_is_refused(tmp_path, capsys):
     assert "'my-queries' cannot be imported" in capsys.readouterr().err
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_one_class_gives_the_same_package_as_several(tmp_path):
     assert generate("--introspection", recorded(tmp_path, "1.39-minimal"), "--out", tmp_path / "one") == 0
     assert generate("--introspection", recorded(tmp_path, "1.39-library"), "--out", tmp_path / "several") == 0

@@ -74,6 +74,8 @@ def test_messages_give_what_the_introspection_of_the_same_server_has(tmp_path):
     assert older.facts != newer.facts == real
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_snapshot_of_messages_is_enough_for_the_schema_of_a_new_version(tmp_path):
     snapshots = shutil.copytree(SNAPSHOTS, tmp_path / "snapshots")
     newer_server(snapshots, SAMPLING)

@@ -45,6 +45,8 @@ def serving(graphql, meta=(200, {"version": "1.39.0"})):
         yield server.url, requests
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_server_gives_the_canonical_document_and_twice_the_same_bytes(tmp_path):
     def answer(request_number):
         return 200, shuffled(introspection("1.39-library"), seed=request_number)
@@ -136,6 +138,8 @@ GRAPHQL_FAILURES = {
 }
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize(("graphql", "reason"), GRAPHQL_FAILURES.values(), ids=GRAPHQL_FAILURES)
 def test_an_answer_that_is_none_gives_one_message_and_leaves_the_output_alone(tmp_path, capsys, graphql, reason):
     out = tmp_path / "queries"

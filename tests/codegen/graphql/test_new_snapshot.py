@@ -30,6 +30,8 @@ def test_a_diff_does_not_call_it_removed(snapshots, capsys):
     assert "removed" not in capsys.readouterr().out
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_what_every_class_has_is_removed(snapshots):
     document = json.loads((snapshots / "graphql-1.98.json").read_text())
     del document["facts"]["Get.autocut"]
@@ -38,6 +40,8 @@ def test_what_every_class_has_is_removed(snapshots):
     assert b'Member("autocut", "Int", until=(1, 98))' in schema_module(all_documents(snapshots))
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("version", ["1.97.0", "1.98.0"])
 def test_a_field_that_only_messages_have_stays(snapshots, version):
     messages = json.loads((snapshots / "messages-1.39.0.json").read_text())

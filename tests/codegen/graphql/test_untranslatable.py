@@ -75,6 +75,8 @@ def test_a_union_and_a_result_that_contains_itself_are_any(run):
     assert "classification{either{a} next{next{id}}}" in query.build()
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_argument_of_some_classes_is_allowed_for_all(run):
     def add_argument(types):
         arguments(types, "Journal").append(named(arguments(types, "Journal"), "group") | {"name": "nearSmell"})
@@ -85,6 +87,8 @@ def test_an_argument_of_some_classes_is_allowed_for_all(run):
     assert package.tables.INPUTS[package.tables.GET_ARGUMENTS["nearSmell"]].keys() == {"force", "type"}
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_argument_that_the_client_needs_keeps_its_installed_type(run, tmp_path):
     def change_where(types):
         named(arguments(types, "Author"), "where")["type"] = reference("String")

@@ -18,6 +18,8 @@ from tests.codegen.rest.support import Package, install
 SEEDS = [*range(3), *(pytest.param(seed, marks=pytest.mark.exhaustive) for seed in range(3, 25))]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_drawn_document_gives_a_package_and_the_names_of_what_it_lacks(tmp_path, monkeypatch, seed):
     served = json.loads(json.dumps(drawn_document(seed)))

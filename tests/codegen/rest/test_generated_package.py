@@ -217,6 +217,8 @@ def test_every_module_is_marked_and_says_nothing_of_where_and_when_it_was_made()
     assert len(texts) > 300
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_server_version_is_in_one_file():
     older, newer = canonical(swagger()), canonical(swagger(info={"title": "Weaviate", "version": "1.36.0"}))
 
@@ -233,6 +235,8 @@ def test_it_is_typed_and_holds_nothing_else():
     assert others == {"checked.pyi", "computed_body.pyi", "py.typed"}
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_imports_are_relative_or_from_the_standard_library_and_attrs_in_models():
     allowed = {"__future__", "builtins", "collections.abc", "enum", "functools", "importlib", "typing"}
 
@@ -318,6 +322,8 @@ def test_a_package_of_another_version_and_name_is_used_alike(rest_packages):
     assert older.__name__ == "rest_1_24"
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_awkward_names(tmp_path, monkeypatch):
     awkward = [
         "class",

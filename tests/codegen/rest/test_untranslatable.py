@@ -55,6 +55,8 @@ def types_of(model):
     return {field.name: field.type for field in attrs.fields(model) if field.name != "additional_properties"}
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_each_field_that_cannot_be_translated_is_any_and_is_named(run):
     fields = {
         "union": {"oneOf": [TEXT, {"type": "integer"}]},
@@ -81,6 +83,8 @@ def test_each_field_that_cannot_be_translated_is_any_and_is_named(run):
     assert package.models.Thing.from_dict(values).to_dict() == values
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_field_keeps_its_type_if_only_a_rule_is_unknown(run):
     fields = {"level": {"type": "integer", "enum": [1, 2]}, "word": {"type": "string", "not": {"enum": ["a"]}}}
 
@@ -90,6 +94,8 @@ def test_a_field_keeps_its_type_if_only_a_rule_is_unknown(run):
     assert sorted(line.partition(":")[0] for line in lines) == [f"Ignored a rule of Thing.{name}" for name in fields]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_field_without_a_usable_name_is_kept_among_the_additional_properties(run):
     package, lines = run(with_fields({"toDict": TEXT, 'a"b': TEXT}))
 
@@ -114,6 +120,8 @@ LEFT_OUT = {
 }
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize(("keys", "reason"), LEFT_OUT.values(), ids=LEFT_OUT)
 def test_an_operation_that_cannot_be_translated_is_left_out_and_is_named(run, keys, reason):
     document = with_operation(**keys)
@@ -127,6 +135,8 @@ def test_an_operation_that_cannot_be_translated_is_left_out_and_is_named(run, ke
         generate(canonical(document))
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_operation_does_without_an_optional_parameter(run):
     many = {"in": "query", "name": "ids", "type": "array", "items": TEXT}
     parameters = [many | {"collectionFormat": "multi"}, many | {"name": "names", "collectionFormat": "csv"}]
@@ -137,6 +147,8 @@ def test_an_operation_does_without_an_optional_parameter(run):
     assert lines == ["Left out the parameter 'ids' of POST /new: unsupported: a list in the format 'multi'"]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_new_operation_does_not_take_the_name_of_a_known_one(run):
     paths = {path: {"get": operation("meta.get") | {"tags": ["meta"]}} for path in ("/about", "/meta")}
 
@@ -146,6 +158,8 @@ def test_a_new_operation_does_not_take_the_name_of_a_known_one(run):
     assert line.startswith("Left out GET /about: ")
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_shared_parts_ranges_and_the_names_of_builtins_need_no_omission(run):
     answers = {"204": {"description": ""}, "2XX": {"$ref": "#/responses/Text"}}
     read = operation("filter", responses=answers, tags=["license"])
@@ -159,6 +173,8 @@ def test_shared_parts_ranges_and_the_names_of_builtins_need_no_omission(run):
     assert (sent.parse(201, "made"), sent.parse(204, "")) == ("made", None)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_stored_document_remembers_what_it_lacks_and_is_no_snapshot(run, tmp_path, capsys, monkeypatch):
     snapshots = shutil.copytree(SNAPSHOTS, tmp_path / "codegen" / "snapshots")
     kept = snapshots / f"openapi-{SHIPPED}.json"

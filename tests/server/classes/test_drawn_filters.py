@@ -12,6 +12,8 @@ pytestmark = [
 ]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("seed", range(3))
 def test_every_call_reaches_the_objects_that_a_typed_filter_means(client, back_end, seed):
     assert differences(client, back_end.version, seed, filters=8) == []

@@ -157,6 +157,8 @@ def test_values_inside_nested_dicts(client, shop):
     assert offer == {"list_price": PRICE, "day": DAY}
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_each_form_of_a_reference(client, shop):
     uuid = shop.maker.uuid
 

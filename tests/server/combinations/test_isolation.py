@@ -16,6 +16,8 @@ from tests.server.combinations.workbench import MEMORY, on_real_servers, workben
 from tests.support.stand_ins import DisguisedLocalMode
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize(("workers", "settings"), list(zip(cycle(WORKERS), SETTINGS)), ids=str)
 def test_each_tenant_sees_what_it_wrote(workers, settings):
     check_tenants_at_once(MEMORY, workers, settings, seed=f"{workers} {settings}", rounds=1)
@@ -27,6 +29,8 @@ def test_each_tenant_sees_what_it_wrote_on_a_server(server, version, env, worker
     check_tenants_at_once(server(version, env).url, workers, {}, seed=version, rounds=2)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_lookup_is_cached_for_one_tenant():
     transport = DisguisedLocalMode()  # the client makes these lookups only for a real server
     with transport.client() as client:

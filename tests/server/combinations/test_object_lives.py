@@ -16,6 +16,8 @@ def bench():
         yield bench
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("habit", HABITS)
 def test_writes_store_the_changes_of_the_program(bench, habit):
     failures = failing_histories(bench, habit, seeds=[4, 5])  # one for each client

@@ -70,6 +70,8 @@ def test_lists_are_compared_by_their_items_and_negations_match_missing_values(cl
     assert numbers(client, name, text("ContainsNone", ["the", "b a"])) == [2, 3, 4, 5]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_server_decides_the_other_conditions(client, files):
     is_a = text("Equal", "a.pdf")
 
@@ -172,6 +174,8 @@ def test_every_negation_is_refused_before_it_skips_other_texts(client, files, wh
         client.batch.delete_objects(files, where)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("shards", [1, 3])
 def test_one_other_text_among_many_stops_a_write_until_it_is_gone(client, make_class, shards):
     name = make_class(SOURCE, NUMBER, shardingConfig={"desiredCount": shards})

@@ -128,6 +128,8 @@ def test_an_upsert_embeds_the_whole_typed_object_that_it_creates(declare, chunk,
     assert len(assert_vectors_fit(client, class_name, BOTH)) == 2
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_two_rows_for_one_object_end_with_the_vector_of_both(declare, class_name, model):
     client = declare(Embed(model, BOTH))
     docs = [f"d{number}" for number in range(70)]

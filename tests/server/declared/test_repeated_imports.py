@@ -98,6 +98,8 @@ def test_an_unchanged_typed_object_gets_its_uuid(client, chunk):
     assert str(unchanged.uuid) == key_uuid(chunk, "d0")
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_rule_against_erasing_still_holds(client, class_name):
     rows = [{"doc": "d0", "text": "text 0"}]
     with pytest.raises(ValueError, match="would erase position"):

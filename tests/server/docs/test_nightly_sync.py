@@ -199,6 +199,8 @@ def test_a_vector_search_no_longer_finds_an_emptied_text(project):
     assert {hit.post_id for hit in hits} == {row.id for row in TUESDAY if row.text}
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @on(NEWEST)
 def test_after_the_model_has_failed_halfway_the_next_night_pays_only_for_the_rest(project, model):
     drafts = [Row(number, f"Draft {number}", None, 0) for number in range(100, 200)]

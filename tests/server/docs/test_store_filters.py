@@ -86,6 +86,8 @@ def test_a_value_matches_by_the_rules(value, operator, wanted, is_match):
     assert matches(compare("key", operator, [wanted]), "id", {"key": value}) == is_match
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("first", ["text", 3, True, ["text"], [3]], ids=repr)
 def test_no_result_depends_on_the_first_value_of_another_tenant(class_name, first):
     with Client(":memory:") as client:

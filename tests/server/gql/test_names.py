@@ -125,6 +125,8 @@ def test_missing_values_are_no_errors(client, question):
         assert (row["answer"], row["source"]) == (None, None)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("index", ["hnsw", "flat"])
 @pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")
 def test_all_objects_within_a_distance_are_returned(client, make_class, index):

@@ -23,6 +23,8 @@ def graphs(client):
         client.schema.delete_class(definition["class"])
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.not_for("file", "reopened", "http", reason="they follow references as the other forms of local mode do")
 def test_every_path_to_an_object_gets_what_it_selected(client, back_end, module, graphs):
     seeds = range(20 if back_end.is_local else 80)

@@ -53,6 +53,8 @@ class Library:
             assert_searchable(self.client, self.book, tenant)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_class_stays_until_the_tenant_that_it_refers_to_is_active(client, name):
     library = Library(client, name)
     library.refill(switch=False)
@@ -92,6 +94,8 @@ def test_references_to_a_deleted_tenant_are_left_out(client, name):
     library.assert_searchable()
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_class_that_indexes_null_states_stays_until_a_deleted_tenant_is_added(client, name):
     library = Library(client, name)
     library.refill(NULL_STATES, switch=False)

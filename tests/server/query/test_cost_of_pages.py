@@ -156,6 +156,8 @@ def expected(place):
     return {name: row[PLACES.index(place)] for name, row in PAGES.items()}
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
 @pytest.mark.parametrize("place", PLACES)
 def test_the_requests_of_everyday_pages(place, caplog):

@@ -58,6 +58,8 @@ def by_score(row):
     return -float(row["_additional"]["score"]), row["_additional"]["id"]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_pages_are_the_parts_of_one_ranking_and_the_facets_count_them(client, name):
     tickets = client.query.get(name, ["team", "status"]).with_additional(["id", "score", "explainScore"])
     count = client.query.aggregate(name).with_meta_count()
@@ -97,6 +99,8 @@ def test_without_a_depth_deep_pages_are_full_and_the_total_is_cut_with_a_warning
     assert total == [{"meta": {"count": 100}}]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.since("1.38")
 @ON_FEWER_SERVERS
 def test_a_distance_autocut_and_a_boost_apply_to_the_whole_ranking(client, name):

@@ -75,6 +75,8 @@ def check_walks(client, name, **clauses):
     assert any(len(set(walk(clause(plain.query.get(name, "n"))))) < OBJECTS for clause in clauses.values())
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @IN_SHARDS
 def test_pages_of_keywords_and_of_a_sorted_vector_search(client, essays, shards):
     check_walks(
@@ -85,6 +87,8 @@ def test_pages_of_keywords_and_of_a_sorted_vector_search(client, essays, shards)
     )
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.since("1.30")  # 1.24 orders equal scores anew for each request
 @IN_SHARDS
 def test_pages_of_hybrid_searches_and_of_combined_vectors(client, essays, shards):
@@ -96,6 +100,8 @@ def test_pages_of_hybrid_searches_and_of_combined_vectors(client, essays, shards
     )
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.since("1.39")
 @IN_SHARDS
 def test_pages_of_boosts_and_of_mmr(client, essays, shards):

@@ -26,6 +26,8 @@ def test_the_hard_seed_draws_wide_linked_classes_with_tenants_and_all_kinds_of_v
     assert MODULE in book["vectorConfig"]["meaning"]["vectorizer"]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("bad_day", [*SHORT_DAYS, *LONG_DAYS])
 def test_the_data_comes_back(bad_day):
     with local_mode.serving({}) as url:

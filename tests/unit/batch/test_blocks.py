@@ -350,6 +350,8 @@ def store(batch, name):
         batch.add_data_object({"by": name}, "Nowhere" if name else "Article")
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_number_errors_counts_unread_failures_that_are_no_longer_listed(batch, anna, ben):
     batch.configure(callback=lambda _: None)
     anna.begin(batch)

@@ -87,6 +87,8 @@ def test_the_last_of_two_objects_with_one_uuid_is_written_anew():
     assert (stored(server.near, "Note"), server.gaps) == ({uid(0): {"number": 1}}, set())
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_row_that_loses_its_links_when_it_is_written_anew_is_written_once_more():
     server = DamagedIndex()
     server.cut_next_batch([uid(9)])
@@ -146,6 +148,8 @@ def test_rows_are_written_anew_in_smaller_requests_if_a_proxy_refuses_their_size
     assert as_after_a_plain_write(server, note_rows(10))
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_rows_are_written_anew_in_smaller_requests_after_a_timeout():
     def time_out(_):
         if len(server.batches()[-1]) > 5:

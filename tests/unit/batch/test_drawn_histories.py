@@ -22,6 +22,8 @@ def stage():
         yield stage
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("seeds", SEEDS, ids=str)
 def test_if_no_request_lands_late_no_write_is_undone_and_no_call_waits_too_long(stage, seeds, in_threads):
     for seed in seeds:
@@ -33,6 +35,8 @@ def test_if_no_request_lands_late_no_write_is_undone_and_no_call_waits_too_long(
         assert verdict.limits <= {Limit.RESTORED, Limit.OVERLAP, Limit.REFERENCE_REPORTED}, describe(outcome)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("seeds", SEEDS, ids=str)
 def test_if_requests_land_late_nothing_is_worse_than_with_a_plain_client(stage, seeds, in_threads):
     repairs = 0

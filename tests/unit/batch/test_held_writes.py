@@ -79,6 +79,8 @@ def is_read(request):
     return request.method == "GET" and "objects" in request.target
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_343_objects_are_written_back_with_their_vectors_in_a_few_requests(client, admin, server, read_papers):
     papers = read_papers(343)
 

@@ -98,6 +98,8 @@ def test_a_delete_reaches_and_reports_each_match_once(name, query_api):
     assert deletion["match"]["where"]["operator"] == where["operator"]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("output", ["minimal", "verbose"])
 def test_the_parts_of_a_delete_give_the_response_of_one_request(output):
     def response(most_bytes):
@@ -145,6 +147,8 @@ def test_an_update_reaches_each_match_once(name):
     assert result.updated == len(matches)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_delete_by_whole_values_is_split_too():
     with depots(Proxy()) as client:
         where = {"path": ["kind"], "operator": "Equal", "valueText": "cold store"}
@@ -152,6 +156,8 @@ def test_a_delete_by_whole_values_is_split_too():
         assert client.batch.delete_objects("Depot", where, exact=True)["results"]["successful"] == 90
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_lookup_of_a_workaround_joins_the_rows_of_all_its_parts():
     """Old servers can match a former location, so the client reads the places of all matches by their uuids."""
     proxy = Proxy(answers={"/v1/meta": disguised(answer(200, {"version": "1.24.26"}))})

@@ -21,6 +21,8 @@ def storing(before_each):
     return Loopback(answer)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_objects_are_read_while_a_request_is_in_flight_and_are_sent_in_order():
     next_is_read, stored = threading.Event(), []
 

@@ -47,6 +47,8 @@ def requests_of(server, *arguments, **options):
 # Rows that replace their objects
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @each_size
 def test_a_second_run_closes_the_gaps_and_stores_the_given_vectors(killed, rows):
     before = stored(killed.near, "Note", "vector")
@@ -101,6 +103,8 @@ def test_no_row_is_written_after_it_has_been_acknowledged_and_another_program_ha
     assert stored(killed.near, "Note", "vector")[uid(9)] == [1.0, 0.0, 0.0, 0.0]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_island_with_objects_of_other_requests_is_left_to_repair_index_which_then_finds_it():
     server = DamagedIndex()
     server.fill(note_rows(20))
@@ -119,6 +123,8 @@ def test_an_island_with_objects_of_other_requests_is_left_to_repair_index_which_
     assert (server.island, server.unlinked, server.gaps) == ([], set(), set())
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_island_within_one_request_is_written_anew():
     server = DamagedIndex()
     server.fill(SMALL)
@@ -156,6 +162,8 @@ def test_a_check_that_meets_a_restart_is_made_again(killed):
     assert killed.gaps == set()
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_import_does_not_wait_for_a_queue_and_writes_each_row_once(killed, caplog):
     caplog.set_level(logging.INFO, "weaviate")
     killed.queue = lambda: 5
@@ -165,6 +173,8 @@ def test_an_import_does_not_wait_for_a_queue_and_writes_each_row_once(killed, ca
     assert (len(advice(caplog, logging.INFO)), advice(caplog), killed.reindexed) == (1, [], [])
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_key_that_may_not_search_asks_once_and_stores_its_rows(killed):
     killed.fault = refusing("POST", "/graphql")
 
@@ -175,6 +185,8 @@ def test_a_key_that_may_not_search_asks_once_and_stores_its_rows(killed):
 # Rows that are skipped
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @each_size
 def test_an_import_that_skips_an_object_with_a_gap_stores_the_rest_and_names_the_repair(killed, rows):
     with pytest.raises(WeaviateBaseError, match=f"miss 1 skipped object of Note, such as {uid(9)}") as raised:
@@ -235,6 +247,8 @@ def test_skipping_a_few_rows_costs_one_search_and_no_flush(killed):
     assert (len(killed.searches()), killed.flushes()) == (1, [])
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_large_second_run_costs_one_search_for_each_request():
     server = DamagedIndex(FLAT)
     server.fill(LARGE)
@@ -265,6 +279,8 @@ def test_an_import_without_repairs_or_keys_makes_no_search(killed):
     assert killed.searches() == []
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_import_that_creates_its_class_makes_no_search():
     server = DamagedIndex(None)
 

@@ -131,6 +131,8 @@ def test_a_fixed_size_stays():
     assert simulation.sizes == [50] * 4
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("round_trip", [0, 0.3])
 def test_a_node_gets_smaller_requests_while_it_is_busy(round_trip):
     simulation = Simulation(Place(round_trip=round_trip))

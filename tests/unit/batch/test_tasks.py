@@ -320,6 +320,8 @@ def test_what_one_event_loop_leaves_is_sent_by_the_next():
     assert (batch.snapshot().stored, len(server.faults.objects)) == (6, 6)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_several_event_loops_share_a_batch():
     server = AsyncServer(turns=lambda: 2)
     batch = async_batch_on(server, batch_size=7, num_workers=2)

@@ -42,6 +42,8 @@ def test_corrected_rows_with_a_repeated_id_replace_no_other(command, options, tm
     assert sorted(json.loads(row)["pages"] for row in rows) == [1, 2, 3]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_thousands_of_failures_are_all_kept(command, options, tmp_path):
     file, failed = tmp_path / "a.csv", tmp_path / "failed.jsonl"
     file.write_text("pages,key\n" + "many,\n1,wrong\n" * 1100 + "1,\n")
@@ -71,6 +73,8 @@ def test_what_a_format_can_t_hold_is_reported(command, options, tmp_path, ending
     assert (done.status, len(list(tmp_path.glob("out.*")))) == (status, 0 if status else files)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_export_that_leaves_no_file_claims_no_objects(command, options, tmp_path):
     with weaviate.Client(path=options[-1]) as client:
         client.batch.import_objects([{"title": "a"}] * 1000, "Book")

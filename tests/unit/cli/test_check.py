@@ -145,6 +145,8 @@ def test_calls_of_other_libraries_are_not_counted(command):
     assert command("check", ".").out.startswith("0 findings. Queries checked: 0 whole, 0 in part, 0 not at all.")
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_query_with_very_many_branches_is_checked_in_part(command):
     branches = "".join(f"    if a{n}:\n        query.with_limit({n + 1})\n" for n in range(40))
     write({"app.py": f'def f():\n    query = client.query.get("Article", "titel")\n{branches}    query.do()'})

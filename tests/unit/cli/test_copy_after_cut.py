@@ -49,6 +49,8 @@ def copy(command, source, target, monkeypatch):
     return run
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_second_run_writes_the_cut_request_anew_and_a_third_writes_nothing(copy, source, target):
     target.unlinked.add(uid(8))
 
@@ -59,6 +61,8 @@ def test_a_second_run_writes_the_cut_request_anew_and_a_third_writes_nothing(cop
     assert (copy().status, target.batches(), target.flushes()) == (0, [], [])
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_objects_of_other_requests_are_not_written_again(copy, target):
     target.fill(ROWS[10:])
 
@@ -67,6 +71,8 @@ def test_the_objects_of_other_requests_are_not_written_again(copy, target):
     assert set(target.reindexed) == set(ids(ROWS[:10]))
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_copy_that_outlasts_a_crash_writes_the_objects_anew_whose_vectors_it_has_lost(copy, source, target):
     target.gaps.clear()
     crash_after_first_batch(target, [uid(19)])
@@ -76,6 +82,8 @@ def test_a_copy_that_outlasts_a_crash_writes_the_objects_anew_whose_vectors_it_h
     assert stored(target.near, "Note", "vector") == stored(source.near, "Note", "vector")
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_copy_fails_for_an_object_that_stays_out_of_the_index_after_a_crash(copy, target):
     target.gaps.clear()
     target.heals = False
@@ -84,12 +92,16 @@ def test_a_copy_fails_for_an_object_that_stays_out_of_the_index_after_a_crash(co
     assert copy().status == 1
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_copy_ends_with_a_flush_of_what_it_has_written(copy, target):
     copy()
 
     assert target.flushes() == [("Note", None)]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_repair_does_not_hide_a_change_of_the_source(copy, source, target):
     def change_source(request):
         if is_batch(request.target) and request.method == "POST" and len(target.batches()) == 2:
@@ -109,6 +121,8 @@ def test_an_object_that_is_newer_at_the_target_is_not_written(copy, target):
     assert (target.reindexed, stored(target.near, "Note")[uid(9)]) == ([], {"number": -9})
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("number", [8, 9], ids=["a neighbor", "the gap"])
 def test_an_object_that_another_program_saves_during_the_check_is_not_written(copy, target, number):
     def save(request):
@@ -123,6 +137,8 @@ def test_an_object_that_another_program_saves_during_the_check_is_not_written(co
     assert stored(target.near, "Note")[uid(number)] == {"number": -1}
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_failed_repair_fails_the_copy_and_names_the_object(copy, target):
     refuse = refusing("POST", "/batch/objects")
     target.fault = lambda request: refuse(request) if len(target.batches()) > 1 else None
@@ -134,6 +150,8 @@ def test_a_failed_repair_fails_the_copy_and_names_the_object(copy, target):
     assert len(stored(target.near, "Note")) == 20
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_failed_check_names_the_repair_and_the_copy_succeeds_only_on_request(copy, target):
     target.fault = refusing("POST", "nearVector")
 
@@ -145,6 +163,8 @@ def test_a_failed_check_names_the_repair_and_the_copy_succeeds_only_on_request(c
     assert copy("--accept", "unchecked").status == 0
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_island_with_objects_of_other_programs_is_reported_and_not_written(copy, target):
     target.fill(note_rows(1, start=50))
     target.island = [uid(50), uid(8)]

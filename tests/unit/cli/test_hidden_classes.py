@@ -189,6 +189,8 @@ def test_a_module_does_not_lose_a_class_whose_listed_alias_leads_to_a_hidden_cla
     assert generated_names() == ["Author", "Ticket"]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_module_keeps_its_options_if_the_user_removes_a_class_that_the_key_may_not_read(roles):
     assert generate(roles, "--strict", "--required", "Ticket.title") == 0
     roles.admin.schema.delete_class("Author")

@@ -93,6 +93,8 @@ def test_yes_does_not_confirm_a_copy_that_the_plan_did_not_have(command):
     assert (finished.status, "copy" in finished.out, "without --yes" in finished.err) == (1, False, True)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_apply_prints_a_write_without_a_response_and_has_status_0(command):
     server, failures = Server("a.db"), [answer(504)]
 

@@ -139,6 +139,8 @@ def test_a_call_that_stops_waiting_neither_takes_a_connection_nor_adds_one(serve
     assert len(set(server.addresses.values())) == 1
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.filterwarnings("ignore::ResourceWarning")  # for a connection that was on its way from or to the pool
 def test_the_next_thread_gets_its_turn_wherever_ctrl_c_arrives(server, threads):
     calls = []
@@ -221,6 +223,8 @@ def test_closing_an_asyncio_client_spares_its_running_call(server):
     asyncio.run(close_early())
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.filterwarnings("ignore::ResourceWarning")  # anyio drops a socket that was just connected
 def test_a_call_that_is_canceled_at_any_turn_leaves_no_answer_and_no_connection_behind(server):
     async def cancel_at_each_turn():

@@ -554,6 +554,8 @@ def test_threads_that_send_the_first_requests_at_once_share_one_pool(serve, monk
     assert server.connections == 1
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_tasks_get_their_own_responses_and_a_cancelled_one_breaks_no_other():
     async def send_all(transport):
         tasks = [asyncio.create_task(transport.send(numbered(number), Deadline(60, 60))) for number in range(200)]

@@ -152,6 +152,8 @@ def test_no_log_of_any_library_shows_a_secret(url, provider, caplog):
     assert not [secret for secret in ("secret", "canary", "token-1", "token-2", "refresh-1") if secret in caplog.text]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.skipif(sys.platform != "linux", reason="only /proc of Linux shows the open files of this process")
 def test_nothing_is_left_open(url, provider):
     before = threads_and_files()

@@ -62,6 +62,8 @@ def search_by_text(client):
     return client.query.get("Tide", ["title"]).with_near_text({"concepts": ["sea"]}).with_limit(1).do()
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_gathered_searches_succeed_although_the_first_ones_outlast_the_usual_retries(node):
     async def main():
         async with weaviate.AsyncClient(node.url, weaviate.AuthApiKey("key")) as client:
@@ -70,6 +72,8 @@ def test_gathered_searches_succeed_although_the_first_ones_outlast_the_usual_ret
     assert asyncio.run(main()) == [ROWS] * SEARCHES
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_searches_of_threads_succeed_although_the_first_ones_outlast_the_usual_retries(node):
     with weaviate.Client(node.url, weaviate.AuthApiKey("key")) as client, ThreadPoolExecutor(SEARCHES) as threads:
         assert list(threads.map(search, [client] * SEARCHES)) == [ROWS] * SEARCHES

@@ -226,6 +226,8 @@ def test_no_read_fails_and_no_write_is_applied_twice_while_idle_connections_are_
     assert server.connections > 300
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize(
     ("settings", "size"), [({}, 100), ({"session_pool_connections": 5}, 100), ({"session_pool_maxsize": 20}, 20)]
 )

@@ -156,6 +156,8 @@ def test_status_requests_are_spans(spans):
     assert [name for name, _, _ in spans()] == ["GET /.well-known/ready", "GET /.well-known/live", "GET /meta"] * 2
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_opentelemetry_is_not_imported_for_programs_without_it():
     program = """
 import sys, weaviate

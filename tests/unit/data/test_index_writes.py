@@ -472,6 +472,8 @@ def test_a_job_writes_no_island_that_reaches_beyond_its_page():
     assert "Rebuild the index" in failed[uid(6)]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_island_that_stays_is_reported():
     check = with_graph()
     check.server.island = [uid(6), FIRST]

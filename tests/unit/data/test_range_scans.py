@@ -62,6 +62,8 @@ def test_an_iteration_has_the_large_integers_of_its_range(given, meant):
     assert sorted(Files(ABOVE, BELOW).iterate(given)) == meant
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_range_within_32_bits_needs_no_lookup():
     files = Files(ABOVE, BELOW)
 
@@ -69,6 +71,8 @@ def test_a_range_within_32_bits_needs_no_lookup():
     assert files.lookups == 0
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("large", [[], [BELOW]])
 def test_without_a_large_integer_on_its_side_an_iteration_asks_once_and_keeps_scanning(large):
     files = Files(*large)
@@ -89,6 +93,8 @@ def test_an_iteration_asks_again_after_a_minute(monkeypatch):
     assert ABOVE in sizes
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_next_iteration_asks_again_at_once():
     files = Files()
     assert ABOVE not in files.iterate(POSITIVE)
@@ -98,6 +104,8 @@ def test_the_next_iteration_asks_again_at_once():
     assert ABOVE in files.iterate(POSITIVE)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_update_reaches_an_integer_that_becomes_large_after_the_first_lookup():
     files = Files()
     files.direct.data_object.create({"size": 1}, "File", LAST_UUID)

@@ -46,6 +46,8 @@ def probed(server):
     return {uid(number) for number in range(40) if any(uid(number).encode() in probe for probe in probes)}
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("definition", [NOTES, WALKED], ids=["by a filter", "by probes"])
 def test_only_the_missing_objects_are_written_and_they_keep_their_vectors(definition):
     server = damaged(38, 39, definition=definition)
@@ -66,6 +68,8 @@ def test_a_healthy_class_gets_no_write_and_no_wait_and_needs_no_read_tenants(def
     assert (repair(server, clock), server.patched(), clock.slept) == ([], [], [])
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_first_object_need_not_have_a_vector():
     server = damaged(39)
     server.near.data_object.replace({"number": 0}, "Note", uid(0))
@@ -113,6 +117,8 @@ def test_local_mode_raises_for_a_missing_class_or_tenant(client):
     assert client.schema.repair_index("Note", tenant="anna") == []
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_terminal_shows_the_progress(monkeypatch, capsys):
     pytest.importorskip("rich")
     monkeypatch.setattr("sys.stderr.isatty", lambda: True)
@@ -130,6 +136,8 @@ def test_an_object_of_the_last_request_gets_its_links_in_a_small_class_that_has_
     assert (repair(server), server.unlinked) == (uids(39), set())
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_repair_ends_with_a_flush_and_a_healthy_class_gets_none():
     server = damaged(39)
     connection = connection_over(server)
@@ -188,6 +196,8 @@ def test_only_the_objects_of_the_cut_request_are_probed():
     assert probed(server) == set(uids(*range(20, 40)))
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_island_is_written_again_and_its_healthy_neighbors_are_not():
     server = damaged(38, 39)
     server.island = uids(37, 5, 6)
@@ -197,6 +207,8 @@ def test_an_island_is_written_again_and_its_healthy_neighbors_are_not():
     assert (server.island, server.unlinked, server.gaps) == ([], set(), set())
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_island_that_stays_is_reported():
     server = damaged(39)
     server.island = uids(37, 5)
@@ -214,6 +226,8 @@ def with_twins(count, definition=NOTES):
     return server
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize(("twins", "repaired"), [(3, uids(0)), (20, [])])
 def test_a_probe_excuses_a_missing_object_only_if_many_have_its_vector(twins, repaired):
     server = with_twins(twins, WALKED)
@@ -222,6 +236,8 @@ def test_a_probe_excuses_a_missing_object_only_if_many_have_its_vector(twins, re
     assert repair(server) == repaired
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_node_that_no_probe_reaches_gets_no_write_without_a_sign_of_a_cut():
     server = damaged(definition=WALKED)
     server.unlinked.add(uid(5))
@@ -229,6 +245,8 @@ def test_a_node_that_no_probe_reaches_gets_no_write_without_a_sign_of_a_cut():
     assert (repair(server), server.patched()) == ([], [])
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_objects_with_equal_vectors_are_no_island():
     server = with_twins(5)
     server.gaps.add(uid(39))
@@ -259,6 +277,8 @@ def test_objects_that_another_request_is_indexing_get_no_write():
     assert (repair(server, Indexing()), server.patched()) == ([], [])
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_queue_that_shrinks_is_waited_for_however_long_it_takes():
     server, clock = damaged(39), Clock()
     lengths = chain(range(400, 0, -1), repeat(0))
@@ -309,6 +329,8 @@ def test_a_refused_patch_raises_after_each_object_had_its_try():
     assert sorted(server.patched()) == uids(*range(10, 40))
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_object_that_stays_missing_after_its_patches_raises():
     server = damaged(39)
     server.heals = False
@@ -334,6 +356,8 @@ def test_a_vector_is_restored_if_its_change_was_stored_in_spite_of_an_error():
     assert stored(server.near, "Note", "vector") == before
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_object_that_is_deleted_meanwhile_is_not_created_again():
     server = damaged(39)
     server.fault = lambda request: (
@@ -360,6 +384,8 @@ def test_an_object_that_lacks_a_computed_vector_is_not_embedded():
     assert server.patched() == []
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("moment", [b"/objects?", b"nearVector", b"nearObject", b"/shards", b'"properties":{}'])
 @pytest.mark.parametrize("turn", [1, 2])
 def test_the_repair_outlasts_a_restart(moment, turn):
@@ -383,6 +409,8 @@ def test_the_repair_outlasts_a_restart(moment, turn):
     assert stored(server.near, "Note", "vector") == before
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_server_with_a_low_maximum_of_results_is_checked_in_smaller_pages():
     server = damaged(39)
     server.unlinked.add(uid(38))

@@ -168,6 +168,8 @@ def test_ctrl_c_waits_for_a_slow_link_to_store_every_paid_vector(job):
     assert result.stored == sum(job.link.writes) == job.paid == 128
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_model_of_an_update_waits_only_for_the_first_row(job):
     job.link.seconds = 0.2
 
@@ -177,6 +179,8 @@ def test_the_model_of_an_update_waits_only_for_the_first_row(job):
     assert result.created == 40
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_update_sends_more_than_one_turn_during_a_call_of_the_model(job):
     job.run("update", titled(121), vector=job.embed(seconds=60, batch_size=120), parallel=1)
 

@@ -198,6 +198,8 @@ def test_a_refusal_comes_before_the_model_is_paid(books):
     assert texts == []
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_late_refusal_accounts_for_every_row(books):
     rows = [*({"id": uid(number)} for number in range(100, 1200)), {"id": uid(1)}]
 
@@ -388,6 +390,8 @@ def test_a_vector_that_the_class_computes_costs_no_look_up():
         assert look_ups_of(server, client, pd.DataFrame(ROWS)) == 0
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_empty_class_costs_one_look_up_and_a_filled_one_a_query_for_1000_rows(client, server):
     client.schema.create_class(BOOK)
     rows = [{"id": uid(number), "title": "Tides"} for number in range(2100)]

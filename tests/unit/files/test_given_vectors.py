@@ -123,6 +123,8 @@ def test_the_length_of_a_generator_is_checked_when_it_shows(books, count, rows):
     assert all(vectors(books))
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_error_of_an_import_that_has_begun_says_what_was_stored(books):
     rows = [{"key": f"k{number}", "title": "a"} for number in range(3000)]
 

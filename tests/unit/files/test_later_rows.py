@@ -157,6 +157,8 @@ def test_a_late_key_of_a_table_in_another_spelling_is_the_same_uuid(books):
     assert (result.stored, result.replaced, len(result.failed)) == (1, 250, 1)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("order", [["north", "south"], ["south", "north"]])
 def test_a_pipe_gives_a_tenant_no_row_of_another(books, load_pipe, order):
     books.client.schema.create_class({"class": "Book", "multiTenancyConfig": {"enabled": True}})

@@ -96,6 +96,8 @@ def test_a_long_source_is_checked_before_its_first_write(either_client, tmp_path
     assert len(stored(either_client, "Book")) == len(BLOG)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_the_refusal_of_a_stream_says_which_rows_to_leave_out(books):
     books.load(BLOG)
     rows = with_a_late_collision()

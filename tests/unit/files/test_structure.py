@@ -55,6 +55,8 @@ def foreign_changes(modules):
                 yield f"{name}: {ast.unparse(node)}"
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_no_function_has_over_15_branches(modules):
     large = [
         f"{name}: {node.name}"
@@ -66,6 +68,8 @@ def test_no_function_has_over_15_branches(modules):
     assert large == []
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_no_module_changes_the_objects_of_another(modules):
     assert list(foreign_changes(modules)) == []
 

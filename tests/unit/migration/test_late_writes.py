@@ -191,6 +191,8 @@ def test_it_is_not_kept_for_a_delete_that_the_server_has_refused():
     assert (refusals, scene.objects(), scene.is_tidy()) == ([], CONVERTED, True)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_late_delete_does_not_hit_an_alias_and_so_the_stalled_run_reports_no_loss(monkeypatch):
     scene = Scene("new alias")
 

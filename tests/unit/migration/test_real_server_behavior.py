@@ -133,6 +133,8 @@ def large_cluster(spell):
     return scene
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("spelling", SPELLINGS)
 def test_a_class_with_more_objects_than_a_dry_run_counts_is_changed(spelling, monkeypatch):
     monkeypatch.setattr("weaviate.migration.object_transfer.PAGE_SIZE", 3)
@@ -159,6 +161,8 @@ def test_replicas_that_differ_beyond_what_a_dry_run_counts_stop_the_run(spelling
         scene.apply()
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_objects_that_no_prefix_finds_stop_the_run():
     scene = large_cluster("({})".format)
 
@@ -166,6 +170,8 @@ def test_objects_that_no_prefix_finds_stop_the_run():
         scene.apply()
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_dry_run_that_is_always_full_stops_the_run():
     scene = Cluster()
     scene.find_on_any = lambda _: answer(200, {"results": {"matches": 4, "limit": 3, "objects": [{}]}})

@@ -36,6 +36,8 @@ class Interruption:
         return send(request)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("wanted", [NEW_CLASS, IN_PLACE], ids=["new class", "in place"])
 def test_the_same_change_may_come_before_any_request(wanted):
     for number in count(1):
@@ -239,6 +241,8 @@ def test_a_check_of_the_owner_whose_response_comes_late_is_repeated(monkeypatch)
     assert list(scene.objects()) == [TWO]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize(("way", "successor"), [("new alias", "Article_v2"), ("refill", "Article")])
 def test_a_run_that_wakes_up_between_two_batches_overwrites_nothing(way, successor, monkeypatch, caplog):
     scene, stalls = Scene(way), []
@@ -262,6 +266,8 @@ def test_a_run_that_wakes_up_between_two_batches_overwrites_nothing(way, success
     assert "has taken over Article" in caplog.text
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_run_that_wakes_up_after_its_last_check_does_not_delete_the_finished_class(monkeypatch):
     rehearsal, scene = Worker(Scene("refill")), Scene("refill")
     rehearsal.apply()
@@ -316,6 +322,8 @@ def test_a_run_that_has_failed_or_paused_is_not_waited_for(caplog):
     assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True)
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_of_two_runs_that_take_over_together_the_first_one_writes_only_its_name():
     scene = Scene("new alias")
     Worker(scene).apply(switch=False)

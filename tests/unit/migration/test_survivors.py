@@ -125,6 +125,8 @@ def test_a_run_stops_if_the_one_that_deleted_the_class_was_killed_too(age):
         shops.apply()
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @each_age
 def test_runs_keep_stopping_after_a_program_has_replaced_the_old_objects(age):
     shops = Shops(age)

@@ -139,6 +139,8 @@ def test_a_depth_is_a_positive_integer_or_none(client):
         client.query.raw('{Get{Ticket(hybrid:{query:"printer" depth:1.5}){n}}}')
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_a_depth_that_the_server_has_cut_in_silence_warns():
     client, _ = client_of(hits(*((n, "1") for n in range(10_000))))
 

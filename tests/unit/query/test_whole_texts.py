@@ -116,6 +116,8 @@ WRITES = {
 }
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("number", [2, 4], ids=["listed", "beyond the sample"])
 @pytest.mark.parametrize(
     "where",

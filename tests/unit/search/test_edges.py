@@ -41,6 +41,8 @@ def test_a_misspelled_class_is_found_among_many(client):
     assert "Article" in client.query.get("Artcle", ["n"]).do()["errors"][0]["message"]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize(("count", "embeddings"), [(1199, 1), (1201, 2)])
 def test_a_text_is_embedded_again_only_beyond_what_graphql_returned(count, embeddings):
     texts = []
