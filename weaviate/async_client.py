@@ -112,6 +112,16 @@ class AsyncClient(AsyncClientMembers["AsyncioTransport", AsyncRestT_co]):
 async def _open_transport(server: ServerArguments, config: Config) -> AsyncTransport:
     if server.is_local:
         return ThreadTransport(await asyncio.to_thread(server.open_transport, config))
+    transport = _network_transport(server, config)
+    if server.database is None:
+        return transport
+    from weaviate.embedded.database import AsyncEmbeddedTransport
+
+    await asyncio.to_thread(server.database.start)
+    return AsyncEmbeddedTransport(server.database, transport)
+
+
+def _network_transport(server: ServerArguments, config: Config) -> AsyncTransport:
     if server.transport is not None:
         if _is_custom(server.transport):
             return server.transport
@@ -120,13 +130,7 @@ async def _open_transport(server: ServerArguments, config: Config) -> AsyncTrans
         return AsyncUserTransport(server.transport, server.address(), config.max_response_bytes)
     from weaviate.connect.async_http import AsyncHttpTransport
 
-    transport = server.server_http(AsyncHttpTransport, config)
-    if server.database is None:
-        return transport
-    from weaviate.embedded.database import AsyncEmbeddedTransport
-
-    await asyncio.to_thread(server.database.start)
-    return AsyncEmbeddedTransport(server.database, transport)
+    return server.server_http(AsyncHttpTransport, config)
 
 
 def _provider_transports(server: ServerArguments) -> TransportFactory:

@@ -43,11 +43,13 @@ class EmbeddedOptions:
     If `grpc_port` is in use, for example by another embedded server, the server takes a free port.
     `additional_env_vars` override the environment variables that the server gets by default.
 
-    With `private=True`, the server requires a random API key that only its own client has. Without it, anyone who can
-    reach the gRPC port can read and change the data. That port listens on all network interfaces.
+    By default, the server requires the API key in the file `weaviate-embedded.key` of its data folder, which only you
+    can read. Clients with the same folder find the key there, and share one server. If `additional_env_vars` turn on
+    API keys, OIDC or anonymous access, these take the place of that key. With `private=False`, anyone who can reach
+    the gRPC port can read and change the data. That port listens on all network interfaces.
 
-    A forked process uses its parent's server, and does not stop it. If another program takes the port that `port=0`
-    picked while the server is down, calls raise `WeaviateStartUpError`.
+    A forked process uses its parent's server, and does not stop it. If any other program has the port, the client
+    raises `WeaviateStartUpError`.
     """
 
     # The constructor takes path objects too. The attributes are `str | Any`, so that programs can read them as `str`.
@@ -58,7 +60,7 @@ class EmbeddedOptions:
     hostname: str = "127.0.0.1"
     additional_env_vars: dict[str, str] | None = field(default=None, repr=False)  # has the keys of providers
     grpc_port: int = 50060
-    private: bool = field(default=False, kw_only=True)
+    private: bool = field(default=True, kw_only=True)
 
     if TYPE_CHECKING:
 

@@ -87,7 +87,7 @@ def test_web_pages_and_the_cluster_port_get_no_data(tmp_path: Path, version: str
 
 
 @pytest.mark.parametrize("version", servers.VERSIONS)
-def test_only_its_own_client_can_use_a_private_server(tmp_path: Path, version: str, cached_release) -> None:
+def test_only_the_clients_of_its_folder_can_use_a_private_server(tmp_path: Path, version: str, cached_release) -> None:
     release = cached_release(version)
     options = servers.options(release, tmp_path)
     options.private = True
@@ -100,11 +100,37 @@ def test_only_its_own_client_can_use_a_private_server(tmp_path: Path, version: s
         assert [item["properties"] for item in client.data_object.iterate("Article")] == [{"title": "Tides"}]
         assert httpx.get(f"{database.url}/v1/objects").status_code == 401
         assert database.api_key not in database.log.read_text()
+        with weaviate.Client(embedded_options=options) as second:
+            assert second._connection.embedded_db.process is None
+            assert second.schema.exists("Article")
+
+
+def test_the_data_of_an_open_server_is_whole_in_a_private_one(tmp_path: Path, cached_release) -> None:
+    options = servers.options(cached_release(servers.NEWEST), tmp_path)
+    with weaviate.Client(embedded_options=options) as client:
+        other_tool = weaviate.Client(client._connection.url)
+        other_tool.data_object.create({"title": "Tides"}, "Article", vector=[1, 0])
+        other_tool.close()
+
+    with weaviate.Client(embedded_options=replace(options, private=True)) as client:
+        found = client.query.get("Article", ["title"]).with_near_vector({"vector": [1, 0]}).do()
+
+        assert found["data"]["Get"]["Article"] == [{"title": "Tides"}]
+
+
+def test_own_keys_take_the_place_of_the_key_of_the_folder(tmp_path: Path, cached_release) -> None:
+    options = servers.options(cached_release(servers.NEWEST), tmp_path, servers.with_keys({"ann": "own-key"}))
+    options.private = True
+
+    with weaviate.Client(embedded_options=options, auth_client_secret=weaviate.AuthApiKey("own-key")) as client:
+        assert client.schema.get() == {"classes": []}
+        assert httpx.get(f"{client._connection.url}/v1/schema").status_code == 401
 
 
 def test_the_example_of_the_page_starts_a_private_server(tmp_path: Path, cached_release, monkeypatch) -> None:
     options = servers.options(cached_release(servers.NEWEST), tmp_path)  # with a folder and ports of its own
-    monkeypatch.setattr(weaviate, "EmbeddedOptions", partial(replace, options))
+    default = weaviate.EmbeddedOptions().private
+    monkeypatch.setattr(weaviate, "EmbeddedOptions", partial(replace, options, private=default))
     [(_, code)] = blocks(ROOT / "docs" / "operations" / "embedded.md", ("python no-run",))
 
     exec("\n".join(code), namespace := {})

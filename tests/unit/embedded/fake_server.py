@@ -1,6 +1,7 @@
 """Replaces the server's binary in tests: it has the same arguments, and is ready at once. `FAKE` changes its behavior.
 
 Its version is in its file name, or 1.39.0. "die" ends before it is ready, "stubborn" does not end when asked to, "taken" fails as with a taken port the first time.
+"old" ignores the settings for web pages, and logs that it serves, as Weaviate 1.21 does.
 """
 
 import http.server
@@ -31,6 +32,14 @@ if behaviour == "stubborn":
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
+    def do_OPTIONS(self):
+        self.send_response(200)
+        self.send_header(
+            "Access-Control-Allow-Methods", "*" if behaviour == "old" else os.environ["CORS_ALLOW_METHODS"]
+        )
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+
     def do_GET(self):
         known = {"/v1/.well-known/ready": b"", "/v1/meta": meta, "/v1/schema": b'{"classes":[]}'}
         content = known.get(self.path)
@@ -44,4 +53,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         pass
 
 
-http.server.ThreadingHTTPServer((arguments["--host"], int(arguments["--port"])), Handler).serve_forever()
+server = http.server.ThreadingHTTPServer((arguments["--host"], int(arguments["--port"])), Handler)
+if behaviour == "old":
+    print(f"Serving weaviate at http://{arguments['--host']}:{arguments['--port']}", flush=True)
+server.serve_forever()

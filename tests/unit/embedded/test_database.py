@@ -1,5 +1,6 @@
 """Start, use and stop an embedded server, with a script instead of its binary."""
 
+import asyncio
 import json
 import multiprocessing
 import os
@@ -10,9 +11,13 @@ import sys
 import threading
 import time
 import traceback
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+from dataclasses import replace
 from http.server import HTTPServer
 from pathlib import Path
 
+import httpx2
 import pytest
 
 import weaviate
@@ -20,10 +25,13 @@ from tests.support.stand_ins import runs_embedded_server
 from tests.support.tools import environment
 from tests.support.web_servers import QuietHandler, running
 from weaviate.embedded import EmbeddedDB, EmbeddedOptions, process
+from weaviate.embedded.ports import free_ports
 from weaviate.exceptions import WeaviateConnectionError, WeaviateStartUpError
 
 pytestmark = pytest.mark.tools
 
+ANONYMOUS = "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED"
+KEYS = "AUTHENTICATION_APIKEY_ALLOWED_KEYS"
 FAKE = Path(__file__).with_name("fake_server.py")
 
 
@@ -118,7 +126,7 @@ def test_invalid_arguments_start_nothing(binary, options, monkeypatch):
     with pytest.raises(ValueError, match="content-length"):
         weaviate.Client(embedded_options=options, additional_headers={"content-length": "5"})
 
-    assert not Path(options.persistence_data_path).exists()
+    assert {path.name for path in Path(options.persistence_data_path).glob("*")} <= {"weaviate-embedded.key"}
 
 
 @runs_embedded_server
@@ -153,7 +161,7 @@ def test_the_environment_of_the_server(binary, options, monkeypatch):
         settings = json.loads(Path(options.persistence_data_path, "environment.json").read_text())
 
     expected = {
-        "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "true",
+        "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false",
         "CLUSTER_ADVERTISE_ADDR": "127.0.0.1",
         "CLUSTER_BIND_ADDR": "127.0.0.1",
         "CLUSTER_HOSTNAME": "Embedded_at_0",
@@ -198,6 +206,7 @@ def test_graphql_is_on_unless_the_user_turns_it_off(binary, options, monkeypatch
     ],
 )
 def test_own_settings_for_web_pages_and_clusters_win(binary, options, own):
+    options.private = False
     options.additional_env_vars = {**own, "CORS_ALLOW_ORIGIN": "*"}
 
     settings = environment_of(options)
@@ -207,33 +216,71 @@ def test_own_settings_for_web_pages_and_clusters_win(binary, options, own):
 
 
 @runs_embedded_server
-def test_each_private_server_has_its_own_key_whatever_the_environment_says(binary, options, monkeypatch):
-    monkeypatch.setenv("AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED", "true")
-    options.private = True
+def test_each_folder_keeps_its_own_key_whatever_the_environment_says(binary, options, monkeypatch, tmp_path):
+    monkeypatch.setenv(ANONYMOUS, "true")
+    elsewhere = replace(options, persistence_data_path=tmp_path / "other")
 
-    first, second = environment_of(options), environment_of(options)
+    first, again, other = map(environment_of, [options, options, elsewhere])
 
-    assert first["AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED"] == "false"
-    assert first["AUTHENTICATION_APIKEY_ALLOWED_KEYS"] != second["AUTHENTICATION_APIKEY_ALLOWED_KEYS"]
+    assert first[ANONYMOUS] == "false"
+    assert first[KEYS] == again[KEYS] != other[KEYS]
 
 
-def test_a_private_client_does_not_use_another_server(options):
-    with socket.create_server(("127.0.0.1", 0)) as other:
-        options.private, options.port = True, other.getsockname()[1]
+def key_file(options):
+    return Path(options.persistence_data_path, "weaviate-embedded.key")
 
-        with pytest.raises(WeaviateStartUpError, match=f"port {options.port} is in use, and private=True needs"):
-            weaviate.Client(embedded_options=options)
+
+@pytest.mark.skipif(sys.platform == "win32", reason="needs modes and locks of files")
+def test_programs_that_start_at_once_get_one_key_that_only_the_user_can_read(options):
+    with ThreadPoolExecutor(8) as pool:
+        [key] = set(pool.map(lambda _: EmbeddedDB(options).api_key, range(8)))
+
+    assert json.loads(key_file(options).read_text()) == {"format": 1, "key": key}
+    assert key_file(options).stat().st_mode & 0o777 == 0o600
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="needs modes of files")
+def test_a_copied_key_of_format_1_is_used_and_closed_to_other_users(options):
+    key_file(options).parent.mkdir()
+    key_file(options).write_text('{"format": 1, "key": "q7Xc"}')
+    key_file(options).chmod(0o644)
+
+    assert EmbeddedDB(options).api_key == "q7Xc"
+    assert key_file(options).stat().st_mode & 0o777 == 0o600
+
+
+@pytest.mark.parametrize("content", ['{"format": 2, "key": "q7Xc"}', '{"format": 1, "key": ""}', '{"form', "[]"])
+def test_a_key_that_can_not_be_read_names_the_way_out(options, content):
+    key_file(options).parent.mkdir()
+    key_file(options).write_text(content)
+
+    with pytest.raises(WeaviateStartUpError, match="weaviate-embedded.key is damaged, .*: delete it"):
+        weaviate.Client(embedded_options=options)
 
 
 def test_a_private_server_takes_no_other_credentials(options):
-    options.private = True
-
-    with pytest.raises(ValueError, match="makes its own API key"):
+    with pytest.raises(ValueError, match="has its own API key: omit auth_client_secret, or pass .*private=False"):
         weaviate.Client(embedded_options=options, auth_client_secret=weaviate.AuthApiKey("key"))
 
-    options.additional_env_vars = {"AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "true"}
-    with pytest.raises(ValueError, match="private=True sets AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED"):
-        weaviate.Client(embedded_options=options)
+
+@runs_embedded_server
+@pytest.mark.parametrize(
+    ("private", "own", "anonymous", "keys"),
+    [
+        (False, {}, "true", None),
+        (True, {ANONYMOUS: "true"}, "true", None),
+        (True, {"AUTHENTICATION_APIKEY_ENABLED": "on", KEYS: "mine"}, "false", "mine"),
+        (True, {"AUTHENTICATION_APIKEY_ENABLED": "true", KEYS: "mine", ANONYMOUS: "true"}, "true", "mine"),
+        (True, {"AUTHENTICATION_OIDC_ENABLED": "true"}, "false", None),
+    ],
+)
+def test_the_user_can_say_who_may_log_in(binary, options, private, own, anonymous, keys):
+    options.private, options.additional_env_vars = private, own
+
+    settings = environment_of(options)
+
+    assert (settings[ANONYMOUS], settings.get(KEYS)) == (anonymous, keys)
+    assert not key_file(options).exists()
 
 
 @runs_embedded_server
@@ -254,16 +301,131 @@ def test_two_servers_with_the_default_grpc_port(binary, options):
 
 
 @runs_embedded_server
-def test_a_server_that_listens_on_the_port_is_used(binary, options):
+@pytest.mark.parametrize("behavior", ["", "old"])
+@pytest.mark.parametrize("names_port", [True, False])
+def test_the_server_of_the_same_folder_is_joined(binary, options, names_port, behavior):
+    options.additional_env_vars = {"FAKE": behavior}
     with weaviate.Client(embedded_options=options) as first:
-        options.port = int(first._connection.url.rpartition(":")[2])
-        second = EmbeddedDB(options)
+        started = first._connection.embedded_db
+        second = EmbeddedDB(replace(options, port=started.port if names_port else 0))
         second.start()
 
-        assert second.is_listening()
-        assert second.process is None
+        assert (second.url, second.api_key, second.process) == (started.url, started.api_key, None)
         second.stop()
-        assert first.is_ready()
+        assert started.is_running()
+
+
+@runs_embedded_server
+def test_programs_that_start_at_once_share_one_server(binary, options):
+    [options.port] = free_ports(1)
+    databases = [EmbeddedDB(options) for _ in range(4)]
+
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(EmbeddedDB.start, databases))
+
+    [owner] = [database for database in databases if database.process]
+    assert all(database.is_running() for database in databases)
+    owner.stop()
+
+
+@runs_embedded_server
+def test_a_client_that_has_joined_starts_the_server_after_the_first_has_left(binary, options):
+    with weaviate.Client(embedded_options=options):
+        second = weaviate.Client(embedded_options=options)
+
+    with second:
+        assert second.schema.get() == {"classes": []}
+        assert is_running(pid_of(options))
+
+
+@runs_embedded_server
+@pytest.mark.parametrize(
+    ("change", "advice"), [({"private": False}, "with the folder's key"), ({"port": 6666}, r"to join it, pass .*port=")]
+)
+def test_the_server_of_the_same_folder_is_not_joined_with_other_options(binary, options, change, advice):
+    with weaviate.Client(embedded_options=options), pytest.raises(WeaviateStartUpError, match=advice):
+        weaviate.Client(embedded_options=replace(options, **change))
+
+
+@runs_embedded_server
+@pytest.mark.parametrize("private", [True, False])
+@pytest.mark.parametrize("by_variable", [True, False])
+def test_the_server_of_another_folder_is_not_joined(binary, options, tmp_path, monkeypatch, private, by_variable):
+    monkeypatch.setattr("weaviate.embedded.database.SECONDS_TO_RELEASE", 0.1)
+    [options.port], options.private = free_ports(1), private
+    other = replace(options, persistence_data_path=tmp_path / "other")
+    if by_variable:
+        other = replace(options, additional_env_vars={"PERSISTENCE_DATA_PATH": str(tmp_path / "other")})
+
+    with weaviate.Client(embedded_options=options), pytest.raises(WeaviateStartUpError, match=r"Options\(port=0\)"):
+        weaviate.Client(embedded_options=other)
+
+
+@runs_embedded_server
+def test_another_folder_gets_a_server_of_its_own_by_port_0(binary, options, tmp_path):
+    other = replace(options, persistence_data_path=tmp_path / "other")
+
+    with weaviate.Client(embedded_options=options) as first, weaviate.Client(embedded_options=other) as second:
+        assert first._connection.url != second._connection.url
+        assert pid_of(options) != pid_of(other)
+
+
+@pytest.fixture
+def stranger(monkeypatch):
+    """Return a function that runs another server on a port, and gives the keys that this server receives."""
+    monkeypatch.setattr("weaviate.embedded.database.SECONDS_TO_RELEASE", 0.1)
+    keys = []
+
+    class Handler(AlwaysReady):
+        def do_GET(self):
+            keys.extend(self.headers.get_all("Authorization", []))
+            super().do_GET()
+
+        do_OPTIONS = do_GET
+
+    def listen(port):
+        stack.enter_context(running(HTTPServer(("127.0.0.1", port), Handler)))
+        return keys
+
+    with ExitStack() as stack:
+        yield listen
+
+
+@runs_embedded_server
+def test_a_server_that_takes_the_port_during_the_start_gets_no_key(binary, options, stranger, monkeypatch):
+    received = []
+    monkeypatch.setattr("weaviate.embedded.database.renew_reservation", lambda port: received.append(stranger(port)))
+
+    with pytest.raises(WeaviateStartUpError, match="(?i)address already in use"):
+        weaviate.Client(embedded_options=options)
+
+    assert received == [[]]
+
+
+@runs_embedded_server
+def test_a_server_that_takes_the_port_later_gets_no_key(binary, options, stranger):
+    with weaviate.Client(embedded_options=options, additional_config=weaviate.Config(retry=None)) as closed:
+        joined = weaviate.Client(embedded_options=options)
+    keys = stranger(closed._connection.embedded_db.port)
+
+    with joined, pytest.raises(WeaviateStartUpError, match="another program has taken port"):
+        joined.schema.get()
+    with pytest.raises(WeaviateConnectionError, match="the client is closed"):
+        closed.schema.get()
+
+    assert keys == []
+
+
+@runs_embedded_server
+def test_an_asyncio_client_with_its_own_transport_sends_no_key_to_another_server(binary, options, stranger):
+    [options.port] = free_ports(1)
+    keys = stranger(options.port)
+    client = weaviate.AsyncClient(embedded_options=options, transport=httpx2.AsyncHTTPTransport())
+
+    with pytest.raises(WeaviateStartUpError, match="another program has taken port"):
+        asyncio.run(client.connect())
+
+    assert keys == []
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux is known to keep such a port")

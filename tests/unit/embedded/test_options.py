@@ -32,7 +32,7 @@ def test_the_defaults():
         "hostname": "127.0.0.1",
         "additional_env_vars": None,
         "grpc_port": 50060,
-        "private": False,
+        "private": True,
     }
 
 
