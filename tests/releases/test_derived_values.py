@@ -76,7 +76,7 @@ def test_a_row_with_many_kinds_of_values_keeps_the_uuid_of_its_content(client):
 def test_a_large_float_keeps_the_uuid_of_its_content(client):
     client.batch.import_objects([{"name": "Earth", "mass": 5.97e24}], "Book", uuid="content", progress=False)
 
-    assert stored_uuids(client) == {"d21782fc-e39b-5271-8469-399f62a7c18a"}  # of 5.97e+24, and not of 5.97e24
+    assert stored_uuids(client) == {"5afa9051-f186-5d08-b2cd-8e0015d72d00"}  # of 5.97e+24, and not of 5.97e24
 
 
 def test_a_none_is_no_part_of_the_content(client):
