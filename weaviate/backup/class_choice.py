@@ -3,7 +3,7 @@
 The server reads `include` and `exclude` in ways that a caller does not expect:
 
 * It takes all classes if `include` is empty, or has only patterns that match nothing.
-* It rejects an alias in `include`, and ignores one in `exclude`.
+* It rejects an alias in `include`. In `exclude`, it ignores an alias and a misspelled name.
 * It matches a pattern with stored names, so "*Log" misses "AuditLog" after `schema.apply` has made it "AuditLog_v2".
 * A restore moves no alias unless it is told to, so a name can stay on the class that the backup should replace.
 
@@ -19,13 +19,14 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import class_name_of
-from weaviate._core.definitions import has_tenants
+from weaviate._core.definitions import has_tenants, section
 from weaviate._core.marks import is_later_version, marked_alias, marks_of, split_version
 from weaviate._core.server_faults import BACKUP_OF_INACTIVE_TENANTS
 from weaviate._server.catalog import (
     FIRST_WITH_ALIASES,
     hidden_alias_advice,
     is_hidden,
+    look_up_class,
     read_aliases,
     read_classes,
     resolve,
@@ -35,7 +36,7 @@ from weaviate._server.catalog import (
 )
 from weaviate._server.schema_calls import list_tenants
 from weaviate.connect import operations
-from weaviate.connect.operations import decode, require_server
+from weaviate.connect.operations import decode, object_or_none, require_server
 from weaviate.exceptions import BackupFailedException, UnexpectedStatusCodeException
 from weaviate.types import is_list, is_list_or_tuple
 
@@ -52,6 +53,9 @@ if TYPE_CHECKING:
 _PATTERN = re.compile(r"([\w:*?-]|\[\^?(\w(-\w)?)+\])+")
 
 _NAMED_TENANTS = 10
+
+_NEARLY_EQUAL = 0.8
+"""The similarity of a name of five letters to one with a wrong letter."""
 
 
 def chosen_classes(include: Any, exclude: Any, server_version: str) -> JsonObject:
@@ -81,15 +85,72 @@ def patterns_among(names: Iterable[str]) -> list[str]:
 def start_backup(connection: BaseConnection, storage: str, body: JsonObject) -> Flow[Response]:
     """Start a backup of the classes that the body means, and return the response."""
     side = "include" if body["include"] else "exclude"
-    if connection.repairs and (_suffix_patterns(body[side]) or _may_match_nothing(body["include"])):
+    exclude: list[str] = body["exclude"]
+    needs_classes = _suffix_patterns(body[side]) or _may_match_nothing(body["include"]) or _full_names(exclude)
+    former_names: dict[str, str] = {}
+    if connection.repairs and needs_classes:
         classes = yield from _classes_on_server()
         former_names = {name: _former_name(definition) for name, definition in classes.items()}
         body = body | {side: _with_renamed(body[side], former_names)}
         _check_some_match(body["include"], classes, "that this key may list (read_collections)")
+        yield from _check_spelling(exclude, former_names)
     if connection.repairs and "inactive-tenants" not in connection.accepted:
         yield from _check_tenants_are_saved(connection.apis.release, body)
     build = partial(operations.backups_create.build, storage)
-    return (yield from _send_with_stored_names(build, body, _names_on_server))
+    response = yield from _send_with_stored_names(build, body, _names_on_server)
+    if connection.repairs and response.status_code == 200 and connection.apis.release >= FIRST_WITH_ALIASES:
+        taken = (object_or_none(response) or {}).get("classes") or ()
+        for name in _full_names(exclude):
+            copies = [each for each in taken if is_later_version(each, name) and each not in former_names]
+            if copies and (yield from resolve_if_visible(name)) is None:
+                yield from _cancel(storage, body, name, copies[0])
+    return response
+
+
+def _cancel(storage: str, body: JsonObject, alias: str, name: str) -> Flow[None]:
+    """Cancel a backup that has the class `name`, which an excluded alias seems to hide, and raise.
+
+    Before the start, nothing shows that class to a key that may read neither it nor the alias.
+    """
+    config = section(body, "config")
+    location = {"bucket": config.get("Bucket"), "path": config.get("Path")}
+    response = yield operations.backups_cancel.build(storage, body["id"], **location)
+    outcome = "It is canceled" if response.status_code == 204 else "It could not be canceled, so delete its files"
+    raise BackupFailedException(
+        f"backup {body['id']} was started with {name}, although exclude_classes has {alias}. {outcome}. "
+        f"{hidden_alias_advice(alias)}"
+    )
+
+
+def _check_spelling(exclude: list[str], former_names: Mapping[str, str]) -> Flow[None]:
+    """Raise `ValueError` if an excluded name is no class, but nearly that of a class which is not excluded.
+
+    Other unknown names pass, because one script can serve several servers.
+    """
+    taken = [
+        former for name, former in former_names.items() if not (matches(name, exclude) or matches(former, exclude))
+    ]
+    for name in _full_names(exclude):
+        if name in former_names or name in former_names.values():
+            continue
+        meant = [other for other in taken if _is_misspelling(name, other)]
+        if meant and not (yield from look_up_class(name)).may_exist:
+            raise ValueError(
+                f"exclude_classes has {name!r}, which is no class: did you mean {meant[0]!r}? Correct or remove it. "
+                "To send it as it is, use client.with_options(repairs=False)"
+            )
+
+
+def _is_misspelling(given: str, name: str) -> bool:
+    """Return True if two names differ only in style, in a plural, or by a typo. "Log2025" is no typo of "Log2026"."""
+    from difflib import SequenceMatcher
+
+    one, other = (re.sub(r"(ies|es|s|y|e)$", "", each.replace("_", "").lower()) for each in (given, name))
+    if one == other:
+        return True
+    if re.sub("[a-z]", "", given) != re.sub("[a-z]", "", name) or abs(len(given) - len(name)) > 1:
+        return False
+    return sorted(given) == sorted(name) or SequenceMatcher(None, given, name).ratio() >= _NEARLY_EQUAL
 
 
 def _check_tenants_are_saved(release: tuple[int, ...], body: JsonObject) -> Flow[None]:
@@ -146,6 +207,8 @@ class Restore:
             body = body | {"include": (yield from self._included()), "exclude": (yield from self._excluded())}
         if self._checks_aliases:
             yield from self._check_aliases()
+        if self._connection.repairs and _full_names(self._body["exclude"]):
+            yield from _check_spelling(self._body["exclude"], _without_versions((yield from self._known_classes())))
         build = partial(operations.backups_restore.build, self._storage, self._backup_id)
         return (yield from _send_with_stored_names(build, body, self._names_in_backup))
 
@@ -284,6 +347,10 @@ def _has_version(name: str) -> bool:
 
 def _is_pattern(name: str) -> bool:
     return "*" in name or "?" in name
+
+
+def _full_names(names: list[str]) -> list[str]:
+    return [name for name in names if not _is_pattern(name)]
 
 
 def _suffix_patterns(names: list[str]) -> list[str]:

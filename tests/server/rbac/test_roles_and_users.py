@@ -1,6 +1,7 @@
 """`client.roles` and `client.users`, on real servers with the settings of the guide."""
 
 import re
+import time
 from datetime import UTC, datetime
 from functools import partial
 from uuid import UUID, uuid4
@@ -330,6 +331,19 @@ def test_a_key_that_can_not_resolve_an_alias_is_told_to_read_the_class(admin, na
         call()
 
     assert admin.schema.get_class_tenants(notes) == [weaviate.Tenant("ben", weaviate.TenantActivityStatus.COLD)]
+
+
+@pytest.mark.parametrize("admin", [NEWEST], indirect=True)
+def test_a_backup_fails_if_its_key_can_not_resolve_an_excluded_alias(admin, name):
+    alias, notes = migrated_class(admin, name)
+    admin.schema.create_class({"class": f"{alias}Other"})
+    user = user_with(Permissions.backups(f"{alias}*"), admin, name)
+
+    with pytest.raises(BackupFailedException, match=rf"started with {notes}, although exclude_classes has {alias}\."):
+        user.backup.create(name, "filesystem", exclude_classes=alias)
+
+    while admin.backup.get_create_status(name, "filesystem")["status"] not in {"CANCELED", "FAILED", "SUCCESS"}:
+        time.sleep(0.1)  # the server makes one backup at a time
 
 
 @pytest.mark.parametrize("admin", [NEWEST], indirect=True)

@@ -317,3 +317,30 @@ def test_the_check_of_tenants_looks_for_aliases_only_if_they_can_matter(client, 
     with_inactive_tenants(client, "Mail", "a")
     create = client_for(server, "1.30.23").backup.create
     assert requests_of(server, create, "tuesday", "filesystem", include_classes="Salary") == [CLASSES, CREATE]
+
+
+@pytest.mark.parametrize("name", ["Salaries", "Salery", "Slaary", "SALARY", "Audit_Logs", "AuditLogg"])
+def test_a_misspelled_name_of_an_excluded_class_is_refused(client, name):
+    migrate(client, "int")
+    refusal = f"exclude_classes has '{name}'.*did you mean '(Salary|AuditLog)'"
+
+    with pytest.raises(ValueError, match=refusal):
+        save(client, exclude_classes=name)
+    assert save(client, wait_for_completion=True) == ["AuditLog_v2", "Salary"]
+
+    client.schema.delete_all()
+    with pytest.raises(ValueError, match=refusal):
+        restore(client, exclude_classes=name)
+    assert not client.schema.contains()
+
+
+@pytest.mark.parametrize("name", ["OnlyInStaging", "Salary2", "Salary_v2", "SalaryTmp", "AuditTag"])
+def test_an_excluded_class_that_only_other_servers_have_passes(client, name):
+    assert save(client, exclude_classes=name) == ["AuditLog", "Salary"]
+
+
+def test_two_spellings_or_a_similar_alias_exclude_their_class(client):
+    client.alias.create("AuditLogs", "AuditLog")
+    client.data_object.create({"n": "1"}, "Note")
+
+    assert save(client, exclude_classes=["Salaries", "Salary", "AuditLogs"]) == ["Note"]
