@@ -44,6 +44,15 @@ def test_check_ignores_what_a_server_keeps_of_an_expiry_that_is_off(project, set
     assert project.generate(turned_off, "--check") == (0, "")
 
 
+def test_check_finds_that_the_server_lacks_the_time_to_live_of_a_module_from_a_file(project):
+    project.generate(part(TITLE, objectTtlConfig=EXPIRY))
+
+    check = project.generate(as_on_a_server(part(TITLE)), "--check")
+
+    assert check.status == 1
+    assert "objectTtlConfig.enabled is null in the schema, true in the module" in check.output
+
+
 @pytest.mark.parametrize("setting", WITH_SETTING)
 def test_check_finds_a_setting_that_was_turned_on_on_the_server(project, setting):
     project.generate(PLAIN)
@@ -74,7 +83,7 @@ def test_a_file_with_the_sections_of_a_server_is_compared_exactly(project, setti
     assert check == (1, f"Part.properties.price.{setting} is true in the schema, null in the module\n")
 
 
-@pytest.mark.parametrize("setting", ["objectTtlConfig", "textAnalyzer", "stopwordPresets", "additions"])
+@pytest.mark.parametrize("setting", ["textAnalyzer", "stopwordPresets", "additions"])
 def test_a_module_from_a_file_passes_against_a_server_that_has_dropped_a_setting(project, setting):
     project.generate(WITH_SETTING[setting])
 
