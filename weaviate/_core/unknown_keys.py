@@ -30,8 +30,10 @@ Other sections gain keys with most versions and modules, so there a key is repor
 _MODULE_LISTS = frozenset({"ModuleConfig", "PropertyModuleConfig", "VectorizerConfig"})
 """The sections whose keys are names of modules."""
 
-_OPEN_TO_MODULES = _MODULE_LISTS | {"ModuleSettings", "VectorizerSettings"}
-"""The sections whose keys each module chooses. One module's key can be nearly that of another."""
+_OF_VECTORIZERS = frozenset({"PropertyVectorizerSettings", "VectorizerSettings"})
+
+OF_MODULES = _MODULE_LISTS | _OF_VECTORIZERS | {"ModuleSettings"}
+"""The sections that servers store and return as they got them, with the keys and values that they ignore."""
 
 _NEARLY_EQUAL = 0.85
 """The similarity of a key of seven letters to one with a wrong letter."""
@@ -108,6 +110,20 @@ _REACH = 2 * _STEP_OUT + 2 * _STEP_IN
 _VAGUE = frozenset({"description", "enabled", "name", "type"})
 """Keys that say too little to be looked for in other sections."""
 
+_EVERYDAY = frozenset(
+    {"endpoint", "frequency", "function", "instruction", "key", "location", "method", "options", "region", "service"}
+    | {"source", "strategy", "target", "weights"}
+)
+"""Settings whose names people also use for notes of their own. In another section, they only may be a mistake."""
+
+_DEFAULTS: Mapping[str, object] = {
+    "distance": "cosine",
+    "skip": False,
+    "vectorizeClassName": True,
+    "vectorizePropertyName": False,
+}
+"""The defaults that programs often repeat in the wrong place."""
+
 
 class UnknownKey(NamedTuple):
     """A key that the server ignores. `meant` is the right key, with its place if that differs, or ""."""
@@ -115,8 +131,10 @@ class UnknownKey(NamedTuple):
     key: str
     place: str
     meant: str
-    is_misspelled: bool
-    """True if the key is nearly that of a setting which its section lacks, so that `meant` is no guess."""
+    is_lost: bool
+    """True if `meant` is no guess, and that setting does not have the key's value anyway."""
+    is_stored: bool
+    """True if servers keep the key, so that it can be in a definition that was read from one."""
 
     def __str__(self) -> str:
         return f"{self.key!r} in {self.place}" + (f" (did you mean {self.meant}?)" if self.meant else "")
@@ -213,7 +231,8 @@ def _unknown(section: _Section, reported: Collection[str]) -> Iterator[UnknownKe
         if key not in members and not (isinstance(value, str) and (key, value) in _MISSPELLED_BY_SERVERS):
             meant = _meant(str(key), section)
             if meant or section.kind in reported:
-                yield UnknownKey(key, section.place, meant, _is_misspelled(str(key), meant, section))
+                is_lost = bool(meant) and _is_lost(str(key), value, section)
+                yield UnknownKey(key, section.place, meant, is_lost, section.kind in OF_MODULES)
     for key, kind in members.items():
         if kind and key in section.given:
             value = section.given[key]
@@ -229,16 +248,46 @@ def _meant(key: str, section: _Section) -> str:
         ending = key[:1].upper() + key[1:]
         if longer := [name for name in section.members if key and name.endswith(ending)]:  # "type" for "dataType"
             return _alternatives(longer)
-    return _elsewhere(key, section) or _alternatives(_similar(key, section))
+    places = (
+        f"{_alternatives(names)} in {other.path if other.path and other.owner == section.owner else other.place}"
+        for other, names in _elsewhere(key, section)
+    )
+    return " or ".join(dict.fromkeys(places)) or _alternatives(_similar(key, section))
 
 
-def _is_misspelled(key: str, meant: str, section: _Section) -> bool:
+def _is_lost(key: str, value: object, section: _Section) -> bool:
+    """Return True if an unknown key plainly stands for a setting, and the class would differ without the mistake."""
+    if value is None or (isinstance(value, list | dict) and not value):
+        return False
+    if names := _names_for(key, section):
+        places = [(section, names)]
+    elif places := _elsewhere(key, section):
+        if key in _EVERYDAY:
+            return False
+    else:
+        places = [(section, [name for name in _similar(key, section) if _is_misspelling(key, name, section)])]
+    settings = [(place, name) for place, names in places for name in names]
+    return bool(settings) and not any(_changes_nothing(value, place, name) for place, name in settings)
+
+
+def _is_misspelling(key: str, name: str, section: _Section) -> bool:
     import difflib
 
-    name = next((name for name in section.members if repr(name) == meant), None)
-    if name is None or name in section.given or name == "description" or section.kind in _OPEN_TO_MODULES:
+    if section.kind in _MODULE_LISTS:  # a new module can have nearly the name of another
         return False
-    return difflib.SequenceMatcher(None, _plain(key), _plain(name)).ratio() >= _NEARLY_EQUAL
+    has_same_letters = sorted(_plain(key)) == sorted(_plain(name))
+    return has_same_letters or difflib.SequenceMatcher(None, _plain(key), _plain(name)).ratio() >= _NEARLY_EQUAL
+
+
+def _changes_nothing(value: object, section: _Section, name: str) -> bool:
+    """Return True if it makes no difference whether the setting `name` of a section gets this value."""
+    if name in {"class", "description"} or section.given.get(name, _DEFAULTS.get(name)) == value:
+        return True
+    whole = section
+    while whole.outer is not None:
+        whole = whole.outer
+    embeds_nothing = whole.given.get("vectorizer") == "none" and not whole.given.get("vectorConfig")
+    return embeds_nothing and section.kind in _OF_VECTORIZERS
 
 
 def _names_for(key: str, section: _Section) -> list[str]:
@@ -250,17 +299,16 @@ def _names_for(key: str, section: _Section) -> list[str]:
     return [name for name in section.keys.get(section.kind, ()) if _plain(name) == plain]
 
 
-def _elsewhere(key: str, start: _Section) -> str:
-    """Return the nearest other sections that have the setting, each with its name there."""
+def _elsewhere(key: str, start: _Section) -> list[tuple[_Section, list[str]]]:
+    """Return the nearest other sections that have the setting, each with its names there."""
     if key in _VAGUE:
-        return ""
+        return []
     allowed = _MISTAKEN_FOR.get(start.kind)
-    places: dict[int, list[str]] = {}
+    places: dict[int, list[tuple[_Section, list[str]]]] = {}
     for distance, section in _nearby(start):
         if (allowed is None or section.kind in allowed) and (names := _names_for(key, section)):
-            place = section.path if section.path and section.owner == start.owner else section.place
-            places.setdefault(distance, []).append(f"{_alternatives(names)} in {place}")
-    return " or ".join(dict.fromkeys(places[min(places)])) if places else ""
+            places.setdefault(distance, []).append((section, names))
+    return places[min(places)] if places else []
 
 
 def _nearby(start: _Section) -> Iterator[tuple[int, _Section]]:

@@ -124,6 +124,7 @@ def test_a_worker_of_another_release_may_come_before_any_request(pages):
 def test_a_reference_to_a_migrating_class_or_an_alias_is_left_out(is_finished):
     scene = Scene("new alias")
     scene.apply(switch=is_finished)
+    scene.client.schema.ensure({"class": "Note", "properties": typed(text="text")})
 
     with pytest.warns(UserWarning, match=r"Note: add about \(Article\)\."):
         scene.client.schema.ensure({"class": "Note", "properties": typed(text="text", about="Article")})

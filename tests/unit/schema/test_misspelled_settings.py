@@ -1,4 +1,4 @@
-"""Servers ignore settings that they don't know, so the client refuses misspelled ones, or warns if it is unsure."""
+"""Servers ignore settings that they don't know, so the client refuses mistaken ones, or warns if it is unsure."""
 
 import re
 
@@ -32,6 +32,8 @@ def schema():
         ({"vectorIndexConfig": {"hnsw": {"pq": {"enable": True}}}}, "vectorIndexConfig.hnsw.pq.*'enabled'"),
         ({"vectorConfig": {"a": {"vectorIndexConfig": {"ef_construction": 9}}}}, "vectorConfig.a.*'efConstruction'"),
         ({"properties": [TITLE | {"moduleConfig": {"text2vec-cohere": {"skipp": True}}}]}, "Note.title.*'skip'"),
+        ({"vectorConfig": {"a": {"vectorizer": {"text2vec-openai": {"modle": "a"}}}}}, "'model'"),
+        ({"moduleConfig": {"generative-openai": {"baseUrl": "a"}}}, "'baseURL'"),
     ],
 )
 def test_a_misspelled_setting_is_refused_on_a_newer_server_too(schema, settings, message):
@@ -41,19 +43,9 @@ def test_a_misspelled_setting_is_refused_on_a_newer_server_too(schema, settings,
         schema.update_config("Note", settings)
 
 
-@pytest.mark.parametrize(
-    ("settings", "message"),
-    [
-        ({"vectorConfig": {"a": {"vectorizer": {"text2vec-openai": {"modle": "a"}}}}}, "'model'"),
-        ({"moduleConfig": {"generative-openai": {"baseUrl": "a"}}}, "'baseURL'"),
-        ({"moduleConfig": {"text2vec-opnai": {}}}, "'text2vec-openai'"),
-    ],
-)
-def test_a_misspelled_key_of_a_module_warns(schema, settings, message):
-    with pytest.warns(UserWarning, match=message):
-        schema.create_class({"class": "Note", **settings})
-    with pytest.warns(UserWarning, match=message):
-        schema.update_config("Note", settings)
+def test_a_module_with_nearly_a_known_name_warns(schema):
+    with pytest.warns(UserWarning, match="'text2vec-openai'"):
+        schema.create_class({"class": "Note", "moduleConfig": {"text2vec-opnai": {"model": "a"}}})
 
 
 def test_a_misspelled_key_of_a_new_property_is_refused(schema):
@@ -86,7 +78,7 @@ def vector(module=None, **settings):
         (vector() | {"distance": "dot"}, "'distance' in vectorConfig.a.vectorIndexConfig"),
         ({"distance": "dot"}, "'distance' in vectorIndexConfig"),
         ({"vectorIndexConfig": {"distance_metric": "dot"}}, "'distance'"),
-        ({"vectorIndexConfig": {"quantizer": {}}}, "'bq' or 'pq' or 'rq' or 'sq'"),
+        ({"vectorIndexConfig": {"quantizer": {"bits": 8}}}, "'bq' or 'pq' or 'rq' or 'sq'"),
         ({"invertedIndexConfig": {"k1": 1}}, "'k1' in invertedIndexConfig.bm25"),
         ({"timeToLive": 60}, "'defaultTtl' in objectTtlConfig"),
         ({"moduleConfig": {"vectorizeClassName": False}}, "'vectorizeClassName' in moduleConfig.<module>"),
@@ -95,8 +87,8 @@ def vector(module=None, **settings):
         ({"Properties": [TITLE]}, "'properties'"),
     ],
 )
-def test_a_setting_at_the_wrong_level_or_under_the_name_of_version_4_warns(schema, settings, meant):
-    with pytest.warns(UserWarning, match=re.escape(f"(did you mean {meant}?)")):
+def test_a_setting_at_the_wrong_level_or_under_the_name_of_version_4_is_refused(schema, settings, meant):
+    with pytest.raises(ValueError, match=re.escape(f"(did you mean {meant}?)")):
         schema.create_class({"class": "Note", **settings})
 
 
@@ -120,7 +112,7 @@ def test_a_plan_names_the_ignored_setting_of_a_vector():
     client = weaviate.Client(":memory:")
     note = {"class": "Note", "vectorConfig": {"a": {"vectorizer": {"none": {}}}}}
     client.schema.create_class(note)
-    note["vectorConfig"]["a"]["distance"] = "dot"
+    note["vectorConfig"]["a"]["distance"] = "cosine"
 
     with pytest.warns(UserWarning, match="'distance' in vectorConfig.a.vectorIndexConfig"):
         plan = client.schema.diff(note)
@@ -182,7 +174,10 @@ def test_a_misspelled_setting_creates_no_class(local, call, settings, meant):
         {"descripton": "Notes"},
         {"properties": [TITLE | {"cardinality": "atMostOne", "index": True}]},
         {"properties": [TITLE | {"tokenisation": "field", "tokenization": "field"}]},
-        {"moduleConfig": {"text2vec-openai": {"baseUrl": "a"}}},
+        {"distance": "cosine", "moduleConfig": {"text2vec-openai": {"skip": False, "vectorizePropertyName": False}}},
+        {"properties": [TITLE | {"source": "the wiki", "key": True}]},
+        {"properties": [with_skip(True) | {"skip": True, "vectorizer": "text2vec-openai"}]},
+        {"vectorizer": "none", "properties": [TITLE | {"skip": True}]},
     ],
 )
 def test_other_ignored_keys_of_v3_programs_only_warn(local, settings):

@@ -66,9 +66,9 @@ def test_keys_in_another_case_do_not_get_past_the_check(client):
         client.schema.create_class(TICKET | {"ObjectTTLConfig": {"Enabled": True, "deleteOn": "at", "timeToLive": 9}})
 
 
-@pytest.mark.filterwarnings("ignore:Unknown keys")
 @pytest.mark.parametrize("call", CHANGES)
-def test_the_stored_duration_does_not_stand_in_for_the_given_one(client, call):
+def test_the_stored_duration_does_not_stand_in_for_the_given_one(call):
+    client = weaviate.Client(":memory:", additional_config=weaviate.Config(validation="off"))
     client.schema.create_class(ticket(**BY_DATE, defaultTtl=60))
 
     with pytest.raises(ValueError, match=REFUSAL):
@@ -105,8 +105,8 @@ def test_a_duration_in_another_case_is_a_duration(client, call):
 def test_it_can_be_turned_off_with_an_unknown_key(client):
     client.schema.create_class(ticket(**BY_DATE))
 
-    with pytest.warns(UserWarning, match="'timeToLive'"):
-        client.schema.update_config("Ticket", only_ttl(enabled=False, timeToLive=9))
+    with pytest.warns(UserWarning, match="'grace'"):
+        client.schema.update_config("Ticket", only_ttl(enabled=False, grace=9))
 
     assert not stored_ttl(client)["enabled"]
 

@@ -62,6 +62,7 @@ class Property:
         checks = DefinitionChecks(self._connection, warns=self._check_keys)
         respelled = checks.respelled(definition, "Property")
         checks.warn(respelled, "Property", f"{name}.{respelled.get('name')}", only_mistaken=True)
+        self._connection.run(checks.check_new_property(name, respelled))
         self._connection.run(check_data_types([definition]))
         self._connection.run(through_alias(add_property, name, definition))
 
