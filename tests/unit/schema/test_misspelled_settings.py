@@ -229,3 +229,11 @@ def test_an_unknown_distance_is_refused_on_a_newer_server_unless_repairs_are_off
 
     with pytest.raises(weaviate.UnexpectedStatusCodeException, match="l2"):  # local mode does not know it either
         client.with_options(repairs=False).schema.ensure(note)
+
+
+def test_a_class_with_tenants_can_be_created_from_its_stored_definition(local):
+    local.create_class({"class": "Note", "multiTenancyConfig": {"enabled": True}})
+
+    local.create_class(local.get("Note") | {"class": "Saved"})
+
+    assert local.get("Saved") == local.get("Note") | {"class": "Saved"}
