@@ -58,12 +58,13 @@ RULES: tuple[Rule, ...] = (
 )
 
 _OTHER_WORDS: dict[str, set[Kind]] = {
+    "by-words": set(),  # it stands for `exact=False`
     "early-expiry": set(),
     "empty-rq": set(),
     "inactive-tenants": set(),
     "no-expiry": {"import", "copy"},
 }
-"""The words for harms of references, definitions and backups, each with the kinds of writes that can meet it too."""
+"""The words for harms of filters, references, definitions and backups, each with the writes that can meet it too."""
 
 
 def words_to_accept(*kinds: Kind) -> list[str]:
@@ -72,14 +73,14 @@ def words_to_accept(*kinds: Kind) -> list[str]:
     return sorted({word for word, its_kinds in words if not kinds or its_kinds.intersection(kinds)})
 
 
-def accepted_rules(accept: Iterable[str]) -> frozenset[str]:
-    """Check the argument `accept`, and return its words."""
+def accepted_rules(accept: Iterable[str], source: str = "accept") -> frozenset[str]:
+    """Check the words of the argument `accept`, or of the variable `source`, and return them."""
     if isinstance(accept, str):
         raise TypeError(f"accept must be a list, a string was given: use [{accept!r}]")
     accepted = frozenset(check_type(word, str, "a word of accept") for word in accept)
     known = words_to_accept()
     if unknown := accepted.difference(known):
-        raise ValueError(f"accept takes {', '.join(known)}; {min(unknown)!r} was given")
+        raise ValueError(f"{source} takes {', '.join(known)}; {min(unknown)!r} was given")
     return accepted
 
 

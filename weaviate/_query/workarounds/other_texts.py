@@ -48,7 +48,7 @@ _ADVICE_FOR_LIKE = (
     'To match whole values by Like, create the property with "tokenization": "field", or select the objects in Python'
     " and filter by their uuids."
 )
-_IF_MEANT = "If you mean words, pass exact=False."
+_IF_MEANT = "If you mean words, pass exact=False. For a call inside a library, set WEAVIATE_TYPED_ACCEPT=by-words."
 
 
 class OtherTexts(Workaround):
