@@ -50,7 +50,8 @@ class TypedClient(Client[RestT_co]):
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
         * `accept`: the refusals to turn off, by the words that their errors name, such as `["far-date"]`.
-          Default: as in this client.
+          "by-words" stands for `exact=False` in deletes and updates. Default: as in this client. The words in the
+          environment variable WEAVIATE_TYPED_ACCEPT always count too.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
@@ -69,7 +70,8 @@ class TypedClient(Client[RestT_co]):
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
         * `accept`: the refusals to turn off, by the words that their errors name, such as `["far-date"]`.
-          Default: as in this client.
+          "by-words" stands for `exact=False` in deletes and updates. Default: as in this client. The words in the
+          environment variable WEAVIATE_TYPED_ACCEPT always count too.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
@@ -87,7 +89,8 @@ class TypedClient(Client[RestT_co]):
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
         * `accept`: the refusals to turn off, by the words that their errors name, such as `["far-date"]`.
-          Default: as in this client.
+          "by-words" stands for `exact=False` in deletes and updates. Default: as in this client. The words in the
+          environment variable WEAVIATE_TYPED_ACCEPT always count too.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
 
@@ -140,7 +143,8 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
         * `accept`: the refusals to turn off, by the words that their errors name, such as `["far-date"]`.
-          Default: as in this client.
+          "by-words" stands for `exact=False` in deletes and updates. Default: as in this client. The words in the
+          environment variable WEAVIATE_TYPED_ACCEPT always count too.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
@@ -159,7 +163,8 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
         * `accept`: the refusals to turn off, by the words that their errors name, such as `["far-date"]`.
-          Default: as in this client.
+          "by-words" stands for `exact=False` in deletes and updates. Default: as in this client. The words in the
+          environment variable WEAVIATE_TYPED_ACCEPT always count too.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
     @overload
@@ -177,7 +182,8 @@ class AsyncTypedClient(AsyncClient[AsyncRestT_co]):
           `client.rest` don't use it. Default: as in this client.
         * `repairs`: False turns off the workarounds for server bugs. Default: as in this client.
         * `accept`: the refusals to turn off, by the words that their errors name, such as `["far-date"]`.
-          Default: as in this client.
+          "by-words" stands for `exact=False` in deletes and updates. Default: as in this client. The words in the
+          environment variable WEAVIATE_TYPED_ACCEPT always count too.
 
         The new client has its own batch, which starts with the settings that this client got from `batch.configure`."""
 
