@@ -42,6 +42,8 @@ class Refill:
         for each in pages:
             self.tally.note_held(each)
         self.run(self.tally.save())
+        if tenants != (None,):
+            self.run(self.tally.note_tenants(tenants))
 
     def read(self, *uuids, tenant=None):
         self.run(self.tally.note_read(tenant, page(*uuids)))
