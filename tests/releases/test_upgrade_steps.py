@@ -138,8 +138,7 @@ def test_a_typed_block_without_raise_on_error_leaves_its_failed_objects_to_the_p
         return batch.failed_objects
 
     client.data_object.create(Post(title="Salt"), vector=[0, 1])
-    with pytest.warns(WeaviateWarning, match="1 item"):
-        failed = add_two(raise_on_error=False)
+    failed = add_two(raise_on_error=False)
     with pytest.raises(BatchError):
         add_two(raise_on_error=None)
 

@@ -173,6 +173,7 @@ class Declarations:
                 f'embed must be a dict such as {{"Article": Embed(function, "title")}}, {type_name(argument)} was given'
             )
         self._by_class: dict[str, dict[str, _Declaration]] = {}
+        self._typed_classes = frozenset(key for key in argument if isinstance(key, type))
         for key, given in argument.items():
             name = class_name_of(key, "each key of embed")
             if name in self._by_class:
@@ -184,15 +185,18 @@ class Declarations:
 
     def may_declare(self, connection: BaseConnection, name: str, model: object) -> bool:
         """Return False if `find` is known to return None. No request is sent."""
-        if name in self._by_class or _original_name(model) in self._by_class:
-            return True
-        return _may_be_alias(Catalog.of(connection), name)
+        return bool(self._declared_names(name, model)) or _may_be_alias(Catalog.of(connection), name)
 
     def find(self, connection: BaseConnection, name: str, model: object) -> Flow[DeclaredClass | None]:
         """Return the declaration for a class or an alias, or None. `model` is the call's typed class, if it has one."""
         catalog = Catalog.of(connection)
-        declared_name = next((each for each in (name, _original_name(model)) if each in self._by_class), None)
-        declared_name = declared_name or (yield from self._other_name(catalog, name))
+        names = self._declared_names(name, model)
+        if len(names) > 1:
+            raise ValueError(
+                f"with_class_name has given the name {name} to {' and '.join(names)}, which both have a model in "
+                f"embed: pass the typed class in place of the name, or give {name!r} its own entry in embed"
+            )
+        declared_name = names[0] if names else (yield from self._other_name(catalog, name))
         if declared_name is None:
             return None
         key = "embed", name, declared_name
@@ -205,6 +209,20 @@ class Declarations:
         if found.properties is None or sources.issubset(found.properties):  # auto-schema may soon add the others
             catalog.keep(key, found)
         return found
+
+    def _declared_names(self, name: str, model: object) -> list[str]:
+        """Return `name` if it is declared, or else the declared classes that `with_class_name` has given this name."""
+        if name in self._by_class:
+            return [name]
+        original = getattr(model, "__original__", None)
+        if original is not None and class_name_of(original) in self._by_class:
+            if original not in self._typed_classes:  # `embed` names it by a string
+                self._typed_classes |= {original}
+            return [class_name_of(original)]
+        if isinstance(model, type):  # the call says that the class is another one
+            return []
+        named = (each for each in self._typed_classes if name in vars(each).get("__other_names__", ()))
+        return sorted({class_name_of(each) for each in named})
 
     def _other_name(self, catalog: Catalog, name: str) -> Flow[str | None]:
         """Return a declared name that leads to the same class as `name`.
@@ -297,8 +315,3 @@ def _server_name(source: str, owner: object) -> str:
     """Return the server's name of a property, which a string may give by its Python name in a typed class."""
     path = getattr(getattr(owner, source, None), "path", None)
     return str(path()[0]) if path else property_name_of(source)
-
-
-def _original_name(model: object) -> str | None:
-    """Return the name of the class from which `with_class_name` made a typed class."""
-    return getattr(getattr(model, "__original__", None), "__collection__", None)

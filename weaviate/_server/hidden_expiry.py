@@ -184,7 +184,7 @@ def refuse_early_expiry(connection: BaseConnection, name: str, class_name: objec
         ttl = TimeToLive.of(definition)
     if ttl is None or ttl.start != "_lastUpdateTimeUnix":
         return
-    has_fault = EARLY_EXPIRY.is_in(connection.apis.release) and not connection.apis.is_local_mode
+    has_fault = EARLY_EXPIRY.is_in(connection.apis.release)
     if has_fault and connection.repairs and "early-expiry" not in connection.accepted:
         raise ValueError(
             f"Weaviate {EARLY_EXPIRY.about(name)} If no later write has to renew these objects, use "

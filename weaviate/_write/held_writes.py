@@ -1,9 +1,11 @@
 """The stage that holds writes of a block back, so that their rules read the stored objects together.
 
-A write passes the rules in its own call, and a refusal is raised there. A rule that asks for the stored object would
-cost a request for each write, so it raises `Postponed` instead. The write then gets a `HeldWrite`, and waits in the
-batch's ordinary queue. That queue keeps the order of writes, and every kind of flush sends it. Just before a request
-is sent, `finish` reads the stored objects of its held writes, and runs all rules on them again.
+A write passes the rules in its own call. A rule that asks for the stored object would cost a request for each write,
+so it raises `Postponed` instead. The write then gets a `HeldWrite`, and waits in the batch's ordinary queue. That queue
+keeps the order of writes, and every kind of flush sends it. Just before a request is sent, `finish` reads the stored
+objects of its held writes, and runs all rules on them again.
+
+A refused write is held as well, so that it fails in its turn, as an object does that the server rejects.
 
 A write that may need a vector of the client's `embed` is held too, because a model is cheaper in batches. It goes to
 `held_embeddings` when it has passed the rules.
@@ -67,9 +69,11 @@ class HeldWrite:
 
 
 def check_or_hold(target: TargetInCall, write: Write) -> Flow[HeldWrite | None]:
-    """Run the rules on a write, which they may correct. Return None if it has passed them all. Raises `Refusal`."""
+    """Run the rules on a write, which they may correct. Return None if it has passed them all."""
     try:
         yield from rules.check(target, write)
+    except Refusal as error:
+        return HeldWrite(target.class_name, target.model, target.tenant, write, refusal=str(error))
     except Postponed:
         values = marks.plain(write.values)
         kept = replace(write, values=values, vector=_copied(write.vector), given=copy(write.given))
@@ -115,6 +119,7 @@ def finish(connection: BaseConnection, group: Sequence[HeldWrite], level: str | 
     `level` is the consistency level of the block.
     """
     first = group[0]
+    group = [each for each in group if each.refusal is None]
     target = Target(connection, "add", first.class_name, first.model, first.tenant, level)
     writes = [replace(each.write) for each in group]  # another attempt must not use what this one has read
     yield from target.read_ahead(writes)

@@ -37,6 +37,7 @@ ROWS = 1 << 11  # a vector that is a list of lists
 SPELLINGS = 1 << 12  # two keys such as "title" and "Title"
 OPEN_TEXT = 1 << 13  # a row of `with_extra_properties` that has a `RESPELLED` text
 LOOKALIKE = 1 << 14  # a nested object that the server can mistake for coordinates or for a reference
+HREF = 1 << 15  # a reference as a read returns it
 
 EXACT = 2**53
 """Up to this size, a 64-bit float holds every integer."""
@@ -50,7 +51,7 @@ _IN_JSON = (
     (BIG_INT, re.compile(rb"\d{16}(?<![.\d]\d{16})")),
     (FAR_DATE, re.compile(rb'"(?:0\d|1[0-6]|2[2-9]|[3-9]\d)\d\d-\d\d-\d\dT')),
     (WHOLE_FLOAT, re.compile(rb"\.0[\],}]")),
-    (LOOKALIKE, re.compile(rb'"beacon":')),
+    (LOOKALIKE | HREF, re.compile(rb'"beacon":')),
 )
 
 # The values don't show these marks. A job sets them, by the columns of its source and the arguments of its call.
@@ -136,6 +137,8 @@ def _marks_of_other(value: Any) -> int:
 
 def _marks_of_fields(fields: Mapping[str, Any]) -> int:
     marks = LOOKALIKE if "beacon" in fields and fields_beside_beacon(fields) else 0
+    if "href" in fields:
+        marks |= HREF
     if "latitude" not in fields:
         return marks
     if len(fields) > 2:

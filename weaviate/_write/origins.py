@@ -7,13 +7,21 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate._core.arguments import DEFAULT_VECTOR, target_of
-from weaviate._core.definitions import UNNAMED, dropped_vectors, module_of, omit, section, vectors_by_name
+from weaviate._core.arguments import DEFAULT_VECTOR, property_name_of, target_of
+from weaviate._core.definitions import (
+    UNNAMED,
+    dropped_vectors,
+    module_of,
+    omit,
+    properties_by_name,
+    section,
+    vectors_by_name,
+)
 from weaviate._core.objects import vector_argument, vectors_of, with_default_vector
 from weaviate._server.catalog import Catalog
 from weaviate._write import marks
 from weaviate._write.write import PATCHES, UNREADABLE, WHOLE, Refusal, Rule, declared
-from weaviate.types import is_list, is_object
+from weaviate.types import TypedClass, is_list, is_list_or_tuple, is_object
 
 if TYPE_CHECKING:
     from weaviate._server.declared_vectors import Declarations
@@ -76,14 +84,8 @@ def _refuse_duplicate(target: Target, write: Write) -> Flow[None]:
     typed = _typed(write)
     if write.uuid is not None or not knows_uuid(typed) or typed._origin.tenant != target.tenant:
         return
-    # The mistake raises in its call. Once an original was absent, as in a copy from another server, reads go by pages.
-    catalog, key = Catalog.of(target.connection), ("lacks originals", target.class_name, target.tenant)
-    if write.original or catalog.recall(key).is_current:
-        write.original = write.original or uuid_of(typed)
-        stored = yield from target.stored(write)
-    elif (stored := (yield from target.read(uuid_of(typed)))) is None:
-        catalog.keep(key, value=True)
-    if stored is not None:
+    write.original = uuid_of(typed)
+    if (yield from target.stored(write)) is not None:
         raise Refusal(
             f"this {type(typed).__name__} comes from the stored object {uuid_of(typed)}, but would be stored again "
             "under a new uuid. To write it to that object, pass uuid=item.uuid, or use batch.update_objects. "
@@ -128,13 +130,20 @@ def _refuse_unloaded_columns(target: Target, write: Write) -> Flow[None]:
             )
 
 
+def _is_as_in_v3(target: Target) -> bool:
+    """Return True if a call must send no request that v3 did not, as for a strict mock with `repairs=False`."""
+    return target.model is None and not target.connection.repairs
+
+
 def _keep_own_vectors(target: Target, write: Write) -> Flow[None]:
     """Add the vectors that no vectorizer computes. `vector=[]` is how a program leaves one out."""
     from weaviate.classes.record_writes import read_vectors
 
     is_read = bool(write.marks & marks.READ)
-    may_be_read = target.kind == "replace" and hasattr(type(write.given), "model_dump")  # a result of `into`
-    if target.gets_vectors_later or not (is_read or may_be_read):
+    may_be_read = target.kind == "replace" and not isinstance(write.given, TypedClass)  # a dict, or a result of `into`
+    if target.gets_vectors_later or not (is_read or may_be_read) or _is_as_in_v3(target):
+        return
+    if not (is_read or (yield from target.definition())):  # only the class tells which vectors are the user's own
         return
     lacking = yield from _lacking_own_vectors(target, write)
     vectors = read_vectors(_typed(write)) if is_read else {}
@@ -146,7 +155,7 @@ def _keep_own_vectors(target: Target, write: Write) -> Flow[None]:
                 f"this key may not read the vectors of {target.class_name}, so the write could erase them. "
                 "Pass vector=, or vector=[] for none"
             )
-        if is_read or not _changes_text(write, stored):
+        if is_read or not _changes_text(write, stored, (yield from target.definition())):
             vectors = vectors | vectors_of(with_default_vector(stored or {}))
     if (is_original or not is_read) and (yield from _learn_of_new_vectors(target, write, vectors)):
         lacking = yield from _lacking_own_vectors(target, write)
@@ -210,19 +219,42 @@ def _needs_stored_vectors(target: Target, *, is_original: bool, has_all: bool) -
     return target.kind != "create" and is_original and not has_all
 
 
-def _changes_text(write: Write, stored: JsonObject | None) -> bool:
+def _changes_text(write: Write, stored: JsonObject | None, definition: JsonObject) -> bool:
     """Return True if a write changes a stored text, so that a stored vector may not fit it."""
-    for name, old in section(stored, "properties").items():
-        new = write.values.get(name)
-        if isinstance(old, str) and isinstance(new, str) and new != old:
+    properties, values = properties_by_name(definition), section(stored, "properties")
+    for key, new in write.values.items():
+        name = property_name_of(key)
+        old = values.get(name)
+        is_date = properties.get(name, {}).get("dataType") == ["date"]
+        if isinstance(old, str) and isinstance(new, str) and new != old and not is_date:
             return True
     return False
+
+
+def _was_read(item: object) -> bool:
+    """Return True for a cross-reference that has the `href` which the server adds in a read."""
+    return is_object(item) and isinstance(item.get("beacon"), str) and "/v1/objects/" in str(item.get("href"))
+
+
+def _leave_out_stored_references(target: Target, write: Write) -> Flow[None]:
+    """A patch appends its references, so it would double those that were read from the same object."""
+    if _is_as_in_v3(target):
+        return
+    for name, items in write.values.items():
+        if not (is_list_or_tuple(items) and any(map(_was_read, items))):
+            continue
+        stored = section((yield from target.stored(write)), "properties").get(property_name_of(name))
+        targets = {target_of(item["beacon"]) for item in stored if _was_read(item)} if is_list(stored) else set[Any]()
+        new = [item for item in items if not (_was_read(item) and target_of(item["beacon"]) in targets)]
+        write.values = {**write.values, name: new} if new else omit(write.values, name)
 
 
 DUPLICATE = Rule("", {"add"}, marks.READ, _refuse_duplicate)
 UNREAD_VALUES = Rule("erased-values", WHOLE, marks.READ, _refuse_unread_values)
 UNLOADED_COLUMNS = Rule("erased-values", {"replace", "add"}, marks.PARTIAL, _refuse_unloaded_columns)
-OWN_VECTORS = Rule("", WHOLE, marks.TYPED, _keep_own_vectors)
+OWN_VECTORS = Rule("", WHOLE - {"replace"}, marks.READ, _keep_own_vectors)
+REPLACED_VECTORS = Rule("", {"replace"}, marks.ALWAYS, _keep_own_vectors)
+STORED_REFERENCES = Rule("", {"patch"}, marks.HREF, _leave_out_stored_references)
 
 
 def _refuse_partial_lists(target: Target, write: Write) -> Flow[None]:

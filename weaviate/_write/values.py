@@ -97,6 +97,8 @@ def _lookalikes(target: Target, write: Write) -> Iterator[tuple[str, Any]]:
 
     https://github.com/weaviate/weaviate/blob/v1.39.0/entities/storobj/enrich_schema_datatypes.go
     """
+    if target.kind == "copy" and target.connection.apis.is_local_mode:  # earlier releases stored such values there
+        return
     for name, value in write.values.items():
         if target.has_server_faults and marks.marks_of_values([value]) & marks.LOOKALIKE:
             yield name, marks.plain(value)
@@ -168,10 +170,11 @@ def _is_harmed_by_blanks(target: Target, name: str) -> Flow[bool]:
 
 def _keep_out_blanks(target: Target, write: Write) -> Flow[None]:
     """An import leaves a single blank text out, as it does an empty cell of a number. Other writes refuse it."""
+    source = target.source_with_same_faults
     for name, value in write.values.items():
         if not (has_blank_text(value) and (yield from _is_harmed_by_blanks(target, name))):
             continue
-        if target.source and (yield from _is_harmed_by_blanks(target.source, name)):
+        if source and (yield from _is_harmed_by_blanks(source, name)):
             continue
         if (yield from _is_stored(target, write, name)):
             continue
@@ -215,21 +218,22 @@ def _harm_of_far_dates(target: Target, name: str) -> Flow[str | None]:
     if not target.connection.repairs:
         return None
     expiry = TimeToLive.of((yield from target.definition()))
-    if expiry and expiry.start == property_name_of(name):  # also in local mode, as for a typed object
+    if expiry and expiry.start == property_name_of(name):
         return "so this object could count as expired, and be deleted at once. Store None for an object that stays"
     item = yield from target.property_of(name)
     # Auto-schema makes an unknown property a date with an index.
     is_indexed = not item or (base_type_of(item) == "date" and (has_filterable_index(item) or has_range_index(item)))
-    if not (is_indexed and target.has_server_faults):
+    if not is_indexed:
         return None
     return "so filters and deletes would match this object by chance. Store None, a date in those years, or a number"
 
 
 def _refuse_far_dates(target: Target, write: Write) -> Flow[None]:
+    source = target.source_with_same_faults
     for name, value in write.values.items():
         date = _far_date_in(value)
         harm = (yield from _harm_of_far_dates(target, name)) if date else None
-        if harm is None or (target.source and (yield from _harm_of_far_dates(target.source, name)) == harm):
+        if harm is None or (source and (yield from _harm_of_far_dates(source, name)) == harm):
             continue
         if not (yield from _is_stored(target, write, name)):
             raise Refusal(

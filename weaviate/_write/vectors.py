@@ -153,7 +153,9 @@ def _refuse_emptied_vector(target: Target, write: Write) -> Flow[None]:
 
 def _way_to_remove(target: Target) -> Flow[str]:
     can_read_class = bool((yield from target.look_up()).definition)  # which `update_objects` depends on
-    return "Set the text to None with batch.update_objects" if can_read_class else "Use data_object.replace"
+    if can_read_class:
+        return "Use data_object.replace, or set the text to None with batch.update_objects"
+    return "Use data_object.replace"
 
 
 def _refuse_kept_value(target: Target, write: Write) -> Flow[None]:

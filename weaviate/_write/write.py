@@ -141,8 +141,15 @@ class Target:
 
     @property
     def has_server_faults(self) -> bool:
-        """True if rules should work around the bugs of real servers."""
-        return self.connection.repairs and not self.connection.apis.is_local_mode
+        """True if rules should work around the bugs of real servers. They do in local mode too, so tests foretell."""
+        return self.connection.repairs
+
+    @property
+    def source_with_same_faults(self) -> Target | None:
+        """The `source` of a copy, unless the copy leaves local mode, where its values have done no harm."""
+        if self.source and self.source.connection.apis.is_local_mode and not self.connection.apis.is_local_mode:
+            return None
+        return self.source
 
     @property
     def may_not_create(self) -> bool:

@@ -81,7 +81,7 @@ def test_references_follow_their_objects(client, make_class):
 
 
 def test_errors_of_items_are_named_and_the_others_are_stored(client, articles):
-    with pytest.warns(UserWarning, match=r"^1 item\(s\)"), client.batch(callback=None) as batch:
+    with pytest.raises(BatchError, match=r"^1 item\(s\)"), client.batch as batch:
         batch.add_data_object({"number": 1}, articles)
         bad = batch.add_data_object({"number": "one"}, articles)
 
@@ -105,7 +105,7 @@ def test_an_object_is_only_said_to_be_missing_if_it_is(client, make_class, objec
     properties = [{"name": "number", "dataType": ["int"]}, {"name": "place", "dataType": ["geoCoordinates"]}]
     name = make_class(*properties, **settings)
 
-    with pytest.warns(UserWarning, match="were not stored"), client.batch(callback=None) as batch:
+    with pytest.raises(BatchError), client.batch as batch:
         for item, vector in objects:
             batch.add_data_object(item, name, vector=vector)
 
@@ -197,7 +197,7 @@ def test_tenants(client, make_class):
             batch.add_data_object({"number": number}, name, tenant="ab"[number % 2])
     assert [number_of(client, name, tenant) for tenant in "ab"] == [5, 5]
 
-    with pytest.warns(UserWarning), client.batch(callback=None) as batch:
+    with pytest.raises(BatchError), client.batch(callback=None, raise_on_error=True) as batch:
         batch.add_data_object({"number": 1}, name, tenant="c")
         batch.add_data_object({"number": 1}, name, tenant="a")
     assert [item.tenant for item in batch.failed_objects] == ["c"]
@@ -513,7 +513,7 @@ def test_references_are_stored_alike_by_each_api(connect, client, make_class, ba
             article, broken = (client.data_object.create({}, name) for _ in range(2))
             report = client.data_object.create({}, tenants, tenant="a")
             batch = other.batch.configure(consistency_level="ALL")
-            with caplog.at_level("DEBUG", "weaviate"), pytest.warns(UserWarning, match=r"^5 item\(s\)"), batch:
+            with caplog.at_level("DEBUG", "weaviate"), pytest.raises(BatchError, match=r"^5 item\(s\)"), batch:
                 for target, class_name in [(ann, author), (ann, author), (press, publisher), (MISSING, author)]:
                     batch.add_reference(article, name, "by", target, class_name)
                 for tenant in ("a", "nobody", None):

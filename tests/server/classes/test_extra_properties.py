@@ -279,7 +279,7 @@ def test_an_update_of_a_result_keeps_the_values_and_a_batch_refuses_to_erase_the
     client.data_object.update(hit)
 
     assert extra_properties(stored(client, filled, 2)) == SPARSE
-    with pytest.raises(ValueError, match="lines"), client.batch() as batch:
+    with pytest.raises(BatchError, match="lines"), client.batch() as batch:
         batch.add_data_object(hit, uuid=hit.uuid)
 
 

@@ -38,7 +38,7 @@ def test_a_copy_leaves_out_the_objects_that_would_harm_its_target(url, word, tmp
     path = str(tmp_path / "offers.db")
     with weaviate.Client(path=path) as local:
         local.schema.create_class({"class": "RefusedOffer", "properties": [item]})
-        local.data_object.create({"value": value}, "RefusedOffer", ONE)
+        local.with_options(repairs=False).data_object.create({"value": value}, "RefusedOffer", ONE)
         local.data_object.create({}, "RefusedOffer", TWO)
     copy = ["copy", "--from", path, "--to", url]
 
@@ -89,7 +89,7 @@ def test_a_copy_leaves_out_a_nested_object_that_its_target_would_misread(url, it
     path = str(tmp_path / "offers.db")
     with weaviate.Client(path=path) as local, warnings.catch_warnings(action="ignore"):
         local.schema.create_class({"class": "RefusedOffer", "properties": [item]})
-        local.data_object.create({"value": value}, "RefusedOffer", ONE)
+        local.with_options(repairs=False).data_object.create({"value": value}, "RefusedOffer", ONE)
         local.data_object.create({}, "RefusedOffer", TWO)
 
     assert (main(["copy", "--from", path, "--to", url]), offers(url)) == (1, {TWO: {}})

@@ -78,7 +78,7 @@ def test_later_changes_of_the_caller_have_no_effect(server):
         (({}, 5), TypeError, "class_name must be str"),
         (({}, "Article", "x"), ValueError, "uuid"),
         (({}, "Article", None, [float("nan")]), ValueError, r"vector\[0\] is nan"),
-        (({}, "Article", None, np.ones((2, 2, 2))), ValueError, "vector must be a list of numbers"),
+        (({}, "Article", None, np.ones((2, 2, 2))), TypeError, r"vector\[0\]\[0\] must be a number"),
         (({"score": float("nan")}, "Article", ID), ValueError, rf"object {ID}\.properties\.score: nan"),
         (({"made": {1, 2}}, "Article", ID), TypeError, rf"object {ID}\.properties\.made: .*set"),
     ],
@@ -204,9 +204,7 @@ def test_a_batch_that_is_used_after_its_block_warns_and_works(server):
 
 @pytest.mark.parametrize("reference", [False, True])
 def test_rejected_items_are_reported(server, reference):
-    with pytest.warns(
-        UserWarning, match=r"^1 item\(s\) of the batch were not stored: see batch.failed_objects"
-    ) as caught:
+    with pytest.raises(BatchError, match=r"^1 item\(s\) of the batch failed") as caught:
         with batch_on(server) as batch:
             add(batch, 2)
             if reference:
@@ -222,17 +220,17 @@ def test_rejected_items_are_reported(server, reference):
     )
     assert failed.item == server.batches[-1][-1]
     assert (batch.snapshot().added, batch.snapshot().stored, batch.number_errors) == (3, 2, 1)
-    assert [warning.filename for warning in caught] == [__file__]
+    assert caught.value.failed == [failed]
 
 
-def test_failures_that_the_program_has_seen_are_not_warned_of(server):
+def test_failures_that_the_program_has_seen_are_not_logged(server, caplog):
     with batch_on(server, batch_size=1, dynamic=False, callback=None) as batch:
         add(batch, 1, "Nowhere")
         assert batch.number_errors == 1
-    with batch.configure(batch_size=1, dynamic=False, callback=lambda results: None):
-        add(batch, 1, "Nowhere")
-    with warnings.catch_warnings(), pytest.warns(UserWarning, match=r"^2 item"), batch.configure(callback=None):
+    with batch.configure(callback=None):
         add(batch, 2, "Nowhere")
+
+    assert caplog.messages == ["2 item(s) of the batch failed: see batch.failed_objects and failed_references"]
 
 
 def test_each_outermost_block_begins_without_failures(server):
@@ -289,7 +287,7 @@ def test_the_index_counts_from_the_start_of_the_outermost_block(server):
 
 
 def test_the_default_callback_prints_the_first_ten_failures(server, capsys):
-    with pytest.warns(UserWarning, match="^40 item"), batch_on(server, batch_size=8, dynamic=False) as batch:
+    with pytest.raises(BatchError, match="^40 item"), batch_on(server, batch_size=8, dynamic=False) as batch:
         ids = add(batch, 40, "Nowhere")
 
     assert capsys.readouterr().out.splitlines() == [f"{id} was not stored: {LOST}" for id in ids[:10]]
@@ -309,7 +307,7 @@ def test_raise_on_error_raises_all_failures_at_the_end(server):
 def test_a_call_that_raises_the_error_of_an_earlier_request_names_its_own_object_too(fault):
     server = FaultServer(fault)
 
-    with batch_on(server, batch_size=2, dynamic=False) as batch:
+    with batch_on(server, batch_size=2, dynamic=False, raise_on_error=False) as batch:
         lost = add(batch, 2)
         with pytest.raises(WeaviateBaseError, match=r"The item of this call was not added\."):
             batch.add_data_object({}, "Article", OTHER)
@@ -447,7 +445,6 @@ def test_a_callback_may_add_to_the_batch(server):
 steps = st.lists(st.sampled_from(["object", "object", "object", "reference", "flush"]), max_size=25)
 
 
-@pytest.mark.filterwarnings("ignore:.*of the batch were not stored")
 @given(steps, st.lists(st.sampled_from(FAULTS), max_size=12), st.integers(1, 5), st.sampled_from([None, Retry()]))
 @hypothesis_settings(max_examples=100)
 def test_whatever_the_server_does_every_item_is_stored_or_reported(steps, faults, batch_size, retry):

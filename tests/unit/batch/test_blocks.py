@@ -19,7 +19,6 @@ from weaviate.batch import Batch
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException
 
 ID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
-quiet = pytest.mark.filterwarnings("ignore:.*of the batch were not stored")
 
 
 class WallClock:
@@ -184,22 +183,21 @@ def test_helper_threads_add_to_the_block_that_they_are_given(batch, anna, ben):
         block.add_data_object({"by": name}, "Nowhere")
 
     for name, request in {"ben": ben, "anna": anna}.items():
-        with pytest.warns(UserWarning, match="^1 item"):
-            request.end()
+        request.end()
         assert names(request(lambda: batch.failed_objects)) == [name]
 
 
-def test_what_may_belong_to_any_block_is_sent_by_the_first_that_ends(server, batch, anna, ben):
+def test_what_may_belong_to_any_block_is_sent_by_the_first_that_ends(server, batch, anna, ben, caplog):
     with batch:
         anna.begin(batch, raise_on_error=True)
         ben.begin(batch)
     batch.add_data_object({}, "Article")
     batch.add_data_object({"by": "a helper"}, "Nowhere")
 
-    with pytest.warns(UserWarning, match="^1 item"):
-        anna.end()
+    anna.end()
 
     assert (len(server.objects), names(batch.failed_objects)) == (1, ["a helper"])
+    assert "1 item(s) of the batch failed" in caplog.text
     assert anna(lambda: batch.failed_objects) == []
 
 
@@ -303,7 +301,6 @@ def test_a_subclass_keeps_its_attributes_in_every_block(server, anna):
     assert (batch.count, len(server.objects)) == (1, 1)
 
 
-@quiet
 def test_the_main_program_sees_the_failures_of_its_threads(batch, anna, ben):
     with batch:
         batch.add_data_object({"by": "main"}, "Nowhere")
@@ -316,7 +313,6 @@ def test_the_main_program_sees_the_failures_of_its_threads(batch, anna, ben):
     assert names(batch.failed_objects) == ["main", "anna", "ben"]
 
 
-@quiet
 def test_a_function_in_a_worker_thread_sees_the_failures_of_all_its_blocks_and_none_of_its_last_call(batch, anna, ben):
     def store(*authors):
         for author in authors:
@@ -365,7 +361,6 @@ def test_number_errors_counts_unread_failures_that_are_no_longer_listed(batch, a
     assert batch.number_errors == 0
 
 
-@quiet
 def test_the_blocks_of_a_pool_count_in_the_block_of_the_main_program(batch):
     with batch, ThreadPoolExecutor(2) as pool:
         list(pool.map(store, [batch] * 3, ["anna", None, "ben"]))
@@ -385,7 +380,6 @@ def test_a_block_raises_for_the_blocks_of_threads_that_have_its_context(batch, a
     assert names(caught.value.failed) == ["ben"]
 
 
-@quiet
 def test_a_block_that_began_earlier_does_not_count_in_that_of_the_main_program(batch, anna):
     anna.begin(batch)
     anna(batch.add_data_object, {"by": "anna"}, "Nowhere")
@@ -457,7 +451,6 @@ def test_tasks_get_their_own_failures_and_those_of_the_tasks_that_they_start():
     assert asyncio.run(main()) == ([[] if number % 10 else [number] for number in range(100)], [*range(0, 100, 10)])
 
 
-@quiet
 def test_a_request_does_not_see_what_the_one_before_it_has_not_read():
     batch = async_batch_on(AsyncServer())
 
@@ -512,7 +505,6 @@ def test_a_cancelled_block_gives_up_only_its_own_items():
     assert [item["properties"] for item in server.faults.objects.values()] == [{"by": "ben"}]
 
 
-@quiet
 def test_a_later_request_of_a_worker_thread_does_not_see_the_failures_of_an_earlier_one():
     both_are_open = threading.Barrier(2)
 

@@ -110,8 +110,7 @@ def test_a_row_that_joins_the_island_of_another_object_is_reported():
     server.island = [uid(50)]
     server.shore.add(uid(4))
 
-    with pytest.warns(UserWarning, match="not stored"):
-        (failed,) = write_block(server, note_rows(10))
+    (failed,) = write_block(server, note_rows(10))
 
     assert (failed.uuid, failed.stored, "Rebuild the index" in failed.reason) == (uid(4), None, True)
     assert uid(50) not in server.reindexed
@@ -220,8 +219,7 @@ def test_such_an_object_is_reported_if_the_index_still_lacks_it():
     server.cut_next_batch([uid(0)], error="ReadTimeout")
     server.edit_before_the_rewrite([7.0, 7.0])
 
-    with pytest.warns(UserWarning, match="not stored"):
-        (failed,) = server.write_notes()
+    (failed,) = server.write_notes()
 
     assert (failed.uuid, ADVICE in failed.reason) == (uid(0), True)
     assert stored(server.near, "Note")[uid(0)] == {"text": "edited"}
@@ -279,8 +277,7 @@ def test_an_object_that_cannot_be_written_anew_is_reported_as_failed():
     server.cut_next_batch([uid(1)])
     server.fault = from_batch(server, 3, refusing("POST", "/batch"))
 
-    with pytest.warns(UserWarning, match="not stored"):
-        failed = write_block(server, note_rows(2))
+    failed = write_block(server, note_rows(2))
 
     assert [(each.uuid, each.stored, ADVICE in each.reason) for each in failed] == [
         (uid(0), None, True),

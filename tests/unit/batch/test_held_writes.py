@@ -217,11 +217,11 @@ def test_a_refused_write_fails_alone_and_stays_unsaved(client, admin, read_paper
     assert likes_and_vectors(admin) == [(1, [1, 0]), (1, [1, 1])]
 
 
-def test_a_refusal_that_needs_no_stored_object_is_raised_by_its_call(client, read_papers):
+def test_a_refusal_that_needs_no_stored_object_fails_its_item(client, read_papers):
     [paper] = read_papers(1)
     paper.likes = 2**60 + 1
 
-    with client.batch as batch, pytest.raises(ValueError, match="rounded-integer"):
+    with pytest.raises(BatchError, match="rounded-integer"), client.batch as batch:
         batch.add_data_object(paper, uuid=uid(0))
 
 

@@ -86,7 +86,7 @@ def test_plain_values_arrive_alike_with_and_without_a_list_beside_them(length):
 def test_references_are_messages_too(capsys):
     errors = [{"index": 1, "error": "no object with id"}]
     batch, server = batch_and_server(reply_with("BatchObjectsReply", {"errors": errors}))
-    batch.configure(dynamic=False, consistency_level="ONE")
+    batch.configure(dynamic=False, consistency_level="ONE", raise_on_error=False)
 
     batch.add_reference(IDS[0], "article", "by", IDS[1], "Author", "a")
     with pytest.warns(DeprecationWarning, match="to_object_class_name"):
@@ -140,7 +140,7 @@ def test_errors_belong_to_their_objects():
 
 def test_the_default_callback_prints_errors(capsys):
     batch, _ = batch_and_server(reply_with("BatchObjectsReply", {"errors": [{"index": 1, "error": "invalid date"}]}))
-    batch.configure(dynamic=False)
+    batch.configure(dynamic=False, raise_on_error=False)
 
     add(batch, *IDS)
     batch.flush()

@@ -139,7 +139,6 @@ def test_an_object_whose_call_was_cancelled_is_not_added():
     assert {uuid for _, _, uuid in server.faults.objects} == set(ids)
 
 
-@pytest.mark.filterwarnings("ignore:.*of the batch were not stored")
 @pytest.mark.stress
 def test_whenever_tasks_are_cancelled_every_item_is_stored_or_reported():
     """200 times, three tasks add to a batch on a faulty server. One of them, or the whole import, is cancelled."""

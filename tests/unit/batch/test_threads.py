@@ -112,7 +112,6 @@ def test_items_wait_for_objects_that_another_thread_sends(server, kind):
     batch.shutdown()
 
 
-@pytest.mark.filterwarnings("ignore:.*of the batch were not stored")
 @pytest.mark.parametrize("workers", [1, 3])
 def test_failures_of_two_blocks_at_once_are_all_reported(workers):
     sink = Sink()
@@ -158,7 +157,8 @@ def test_adding_again_after_an_error_stores_nothing_twice():
         except UnexpectedStatusCodeException as error:
             errors.append(str(error))
             batch.add_data_object({"n": number}, "Article")
-    batch.flush()
+    with pytest.raises(BatchError, match=r"^2 item"):
+        batch.flush()
 
     assert len(errors) == 1
     assert "The item of this call was not added" in errors[0]

@@ -1,4 +1,4 @@
-"""A block that got more than dicts and class names stores the rest, and then raises for its failed items."""
+"""A block stores the rest, and then raises for its failed items."""
 
 from contextlib import suppress
 
@@ -10,10 +10,11 @@ from tests.support.blocking_facade import blocking_client
 from tests.support.definitions import ONE, THREE, TWO, prop
 from tests.support.tools import generated_module
 from weaviate.exceptions import BatchError
-from weaviate.warnings import WeaviateWarning
 
 NODE = {"class": "Node", "vectorizer": "none", "properties": [prop("rank", "int"), prop("links", "Node")]}
 RIGHT, TOO_LONG = [1, 0], [1, 0, 0]
+FAILURES = {"rejected": ({"rank": 2}, "Node", TWO, TOO_LONG), "refused": ({"rank": 2**53 + 1}, "Node", TWO, RIGHT)}
+"""The arguments of an object that the server rejects, and of one that the client refuses."""
 
 
 class Ranked(pydantic.BaseModel):
@@ -37,10 +38,11 @@ def rank_of(client, uuid):
     return client.data_object.get_by_id(uuid, class_name="Node")["properties"]["rank"]
 
 
-@pytest.mark.parametrize("settings", [{}, {"callback": None}, {"callback": len}, {"batch_size": None}])
-@pytest.mark.parametrize("container", ["typed object", "dict of a typed class", "model"])
+@pytest.mark.parametrize("settings", [{}, {"callback": len, "raise_on_error": True}, {"batch_size": None}])
+@pytest.mark.parametrize("container", ["dict", "typed object", "dict of a typed class", "model"])
 def test_the_rest_is_stored_before_the_error(client, Node, container, settings):
     given, class_name = {
+        "dict": ({"rank": 2}, "Node"),
         "typed object": (Node(rank=2), None),
         "dict of a typed class": ({"rank": 2}, Node),
         "model": (Ranked(rank=2), "Node"),
@@ -63,17 +65,54 @@ def test_a_typed_reference_raises(client, Node):
         batch.add_reference(TWO, Node, Node.links, ONE)
 
 
-def test_a_block_of_dicts_warns_as_in_v3_even_after_a_typed_block(client, Node):
-    with client.batch as batch:
-        batch.add_data_object(Node(rank=2))
-
-    with pytest.warns(WeaviateWarning, match="1 item"), client.batch as batch:
-        batch.add_data_object({"rank": 2}, "Node", vector=TOO_LONG)
+def add_around(batch, failure):
+    batch.add_data_object(*FAILURES[failure])
+    batch.add_data_object({"rank": 3}, "Node", THREE, RIGHT)
 
 
-def test_a_typed_block_can_choose_to_warn(client, Node):
-    with pytest.warns(WeaviateWarning, match="1 item"), client.batch(raise_on_error=False) as batch:
-        batch.add_data_object(Node(rank=2), vector=TOO_LONG)
+def has_failed(results):
+    return {result["id"]: "errors" in result["result"] for result in results}
+
+
+@pytest.mark.parametrize("settings", [{}, {"batch_size": 1}, {"batch_size": None}, {"num_workers": 2}], ids=str)
+def test_a_refused_value_fails_only_its_object(client, settings):
+    with pytest.raises(BatchError, match="rounded-integer") as raised, client.batch(**settings) as batch:
+        add_around(batch, "refused")
+
+    assert [(each.uuid, each.stored, each.index) for each in raised.value.failed] == [(TWO, False, 0)]
+    assert (rank_of(client, THREE), client.data_object.exists(TWO, "Node")) == (3, False)
+
+
+@pytest.mark.parametrize("failure", FAILURES)
+@pytest.mark.parametrize("settings", [{"callback": None}, {"callback": len}, {"raise_on_error": False}])
+def test_a_program_can_choose_to_go_on(client, settings, failure, caplog):
+    with client.batch(**settings) as batch:
+        add_around(batch, failure)
+
+    assert ([each.uuid for each in batch.failed_objects], rank_of(client, THREE)) == ([TWO], 3)
+    assert "1 item(s) of the batch failed" in caplog.text
+
+
+@pytest.mark.parametrize("failure", FAILURES)
+def test_a_callback_gets_each_failure_once(client, failure):
+    results = []
+
+    with client.batch(callback=results.extend) as batch:
+        add_around(batch, failure)
+
+    assert (len(results), has_failed(results)) == (2, {TWO: True, THREE: False})
+
+
+@pytest.mark.filterwarnings("ignore:Dep002")
+@pytest.mark.parametrize("failure", FAILURES)
+def test_results_that_a_call_has_returned_are_not_raised(client, failure):
+    with client.batch(batch_size=None) as batch:
+        add_around(batch, failure)
+        results = batch.create_objects()
+        batch.add_reference(TWO, "Node", "links", ONE, "Node")
+        [reference] = batch.create_references()
+
+    assert (has_failed(results), "errors" in reference["result"]) == ({TWO: True, THREE: False}, True)
 
 
 def test_an_outer_block_does_not_raise_what_the_program_has_caught(client, Node):
@@ -81,13 +120,14 @@ def test_an_outer_block_does_not_raise_what_the_program_has_caught(client, Node)
         batch.add_data_object(Node(rank=2), vector=TOO_LONG)
 
 
-def test_a_flush_outside_of_a_block_raises_once(client, Node):
-    client.batch.add_data_object(Node(rank=2), vector=TOO_LONG)
+@pytest.mark.parametrize("failure", FAILURES)
+def test_a_flush_outside_of_a_block_raises_once(client, failure):
+    client.batch.add_data_object(*FAILURES[failure])
 
     with pytest.raises(BatchError):
         client.batch.flush()
 
-    client.batch.add_data_object({"rank": 2}, "Node", vector=TOO_LONG)
+    client.batch.add_data_object({"rank": 2}, "Node", vector=RIGHT)
     client.batch.flush()
 
 

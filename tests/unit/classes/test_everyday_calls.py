@@ -155,10 +155,10 @@ def test_names_paths_and_annotations_work_at_run_time():
 def test_a_batch_copies_an_object_that_was_read_only_with_a_new_uuid(client):
     (read,) = client.data_object.iterate(Category)
 
-    with client.batch as batch:
-        with pytest.raises(ValueError, match=r"stored again under a new uuid.*uuid=item\.uuid.*a random uuid"):
-            batch.add_data_object(read)
-        batch.add_data_object(read, uuid=uuid4())
+    advice = r"stored again under a new uuid.*uuid=item\.uuid.*a random uuid"
+    with pytest.raises(BatchError, match=advice), client.batch as batch:
+        for key in None, uuid4():
+            batch.add_data_object(read, uuid=key)
 
     assert len(client.query.get(Category).do()) == 2
 

@@ -85,7 +85,7 @@ def test_a_whole_write_does_not_erase_a_value_that_the_module_lacks(north, older
 
     with pytest.raises(ValueError, match="memo"):
         north.data_object.replace(job)
-    with pytest.raises(ValueError, match="memo"), north.batch as batch:
+    with pytest.raises(BatchError, match="memo"), north.batch as batch:
         batch.add_data_object(job, older.Job, ONE)
     with pytest.raises(BatchError, match="memo"):
         north.batch.import_objects([job], older.Job, uuid=lambda each: each.uuid)

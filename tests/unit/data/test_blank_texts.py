@@ -196,7 +196,7 @@ def test_a_dry_run_reports_the_row():
 
 
 def in_local_mode(**settings):
-    return library(LocalTransport(), **settings)
+    return library(LocalTransport(), **settings).with_options(accept=["blank-text"])
 
 
 @pytest.mark.parametrize("count", [1, 600])

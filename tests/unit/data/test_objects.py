@@ -332,7 +332,7 @@ def test_the_errors_of_an_invalid_object(content, errors):
         lambda client: client.data_object.create({"created": 2**53 + 1}, "Article"),
         lambda client: client.data_object.update({"updated": 2**53 + 1}, "Article", UUID),
         lambda client: client.data_object.replace({"replaced": 2**53 + 1}, "Article", UUID),
-        lambda client: client.batch.add_data_object({"added": 2**53 + 1}, "Article"),
+        lambda client: (client.batch.add_data_object({"added": 2**53 + 1}, "Article"), client.batch.flush()),
         lambda client: client.batch.import_objects([{"imported": 2**53 + 1}], "Article"),
     ],
     ids=["create", "update", "replace", "batch", "import"],

@@ -50,7 +50,11 @@ class Cluster(ScriptedLocalMode):
 
 WRITES = {
     "upsert of a stored object": (lambda c: c.data_object.replace({"rank": 2}, "Page", ONE, upsert=True), ONE, (2, 0)),
-    "upsert of a new object": (lambda c: c.data_object.replace({"rank": 2}, "Page", UUID, upsert=True), UUID, (2, 0)),
+    "upsert of a new object": (
+        lambda c: c.data_object.replace({"rank": 2}, "Page", UUID, [], upsert=True),
+        UUID,
+        (2, 0),
+    ),
     "create": (lambda c: c.data_object.create({"rank": 2}, "Page", UUID), UUID, (2, 0)),
     "replace": (lambda c: c.data_object.replace({"rank": 2}, "Page", ONE), ONE, (2, 0)),
     "update": (lambda c: c.data_object.update({"next": TO_TWO}, "Page", ONE), ONE, (1, 2)),

@@ -117,7 +117,7 @@ def test_a_replace_that_empties_the_sources_of_a_vector_is_a_batch(values):
     assert notes.requests[-1].target == "/v1/batch/objects"
 
 
-@pytest.mark.parametrize(("vector", "method"), [(OTHER, "PUT"), (None, "POST")])
+@pytest.mark.parametrize(("vector", "method"), [(OTHER, "PUT"), ({"body": []}, "POST")])
 def test_an_unnamed_vector_replaces_the_only_named_one(vector, method):
     notes = OldNotes(vector={"body": OWN}, body=GIVEN)
 
@@ -131,7 +131,7 @@ def test_an_unnamed_vector_does_not_replace_a_named_one_beside_it():
     notes.other.schema.update_config("Note", {"vectorConfig": {"body": GIVEN}})
     notes.other.data_object.update({}, "Note", ONE, {"body": OWN})
 
-    notes.own.data_object.replace(VALUES, "Note", ONE, OTHER)
+    notes.own.data_object.replace(VALUES | {"title": "waves"}, "Note", ONE, OTHER)
 
     assert (notes.requests[-1].target, notes.vectors()) == ("/v1/batch/objects", {})
 

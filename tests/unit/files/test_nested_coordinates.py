@@ -6,7 +6,6 @@ import pytest
 
 from tests.support.definitions import declare, prop, rows, stored, typed
 from tests.support.stand_ins import DisguisedLocalMode, answer
-from weaviate.local import ProductionWarning
 
 TEXTS = {"latitude": "48.75", "longitude": "11.125"}
 NUMBERS = {"latitude": 47.25, "longitude": 9.5}
@@ -98,11 +97,11 @@ def test_a_pair_of_lists_is_not_stored_as_an_object_that_nobody_could_read(remot
     assert list(stored(remote, "Hut").values()) == [{"n": 1}]
 
 
-def test_local_mode_stores_a_pair_of_texts_as_it_is_and_warns(client):
-    with pytest.warns(ProductionWarning, match=r"Hut\.place for coordinates"):
+def test_local_mode_refuses_a_pair_of_texts_too(client):
+    with pytest.warns(UserWarning, match=r"1 of 2 objects were not stored.*Hut\.place"):
         import_places(client, WITH_STREET, TEXTS)
 
-    assert stored_places(client) == [WITH_STREET, TEXTS]
+    assert stored_places(client) == [WITH_STREET]
 
 
 def test_local_mode_stores_a_pair_of_numbers_without_a_warning(client):

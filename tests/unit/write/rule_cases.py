@@ -128,6 +128,21 @@ CASES = {
     "an object that is written back": Case(
         origins.OWN_VECTORS, {"count": 1}, is_right=has_own_vector, containers={"read object"}
     ),
+    "a replacement that changes no text": Case(
+        origins.REPLACED_VECTORS,
+        {"count": 1},
+        is_right=has_own_vector,
+        containers={"dict", "dict for a typed class", "model"},
+        kinds={"replace"},
+    ),
+    "a reference that was read": Case(
+        origins.STORED_REFERENCES,
+        {"links": [{"beacon": f"weaviate://localhost/Item/{ONE}", "href": f"/v1/objects/Item/{ONE}"}]},
+        is_right=lambda _, result: len(result.item["properties"]["links"]) == 1,
+        containers={"dict"},
+        kinds={"patch"},
+        definition=ITEM | {"properties": [*ITEM["properties"], declare("links", "Item")]},
+    ),
     "an object that was read, in a block without a uuid": Case(
         origins.DUPLICATE,
         {"count": 1},

@@ -71,12 +71,13 @@ def test_a_date_that_no_index_gets_wrong_is_stored(server, values):
     assert stored(server, "Offer") == {ONE: values}
 
 
-def test_local_mode_stores_a_far_date(client):
+def test_local_mode_refuses_a_far_date(client):
     client.schema.create_class(OFFER)
 
-    client.data_object.create({"until": NEVER}, "Offer", ONE)
+    with pytest.raises(ValueError, match="far-date"):
+        client.data_object.create({"until": NEVER}, "Offer", ONE)
 
-    assert stored(client, "Offer") == {ONE: {"until": NEVER}}
+    assert stored(client, "Offer") == {}
 
 
 @pytest.mark.parametrize("is_local", [False, True])

@@ -154,12 +154,12 @@ def test_a_replacement_by_a_model_keeps_a_vector_that_is_newer_than_the_lookup_o
     assert notes.vectors() == {"head": OLD, "body": NEW}
 
 
-def test_a_replacement_by_a_dict_has_only_what_it_gives():
+def test_a_replacement_by_a_dict_keeps_the_vector_of_its_unchanged_texts():
     notes = Notes()
 
     notes.own.data_object.replace(VALUES, notes.model, ONE)
 
-    assert notes.vectors() is None
+    assert notes.vectors() == OLD
 
 
 @pytest.mark.parametrize("name", ["Note", "Template"])

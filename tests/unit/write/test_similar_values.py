@@ -168,7 +168,7 @@ def test_a_stored_blank_text_excuses_no_other(client):
 def test_a_block_does_not_read_the_object_of_a_dict_to_excuse_its_value(client):
     values = create(client.with_options(accept=["far-date"]), {"day": FAR})
 
-    with pytest.raises(ValueError, match="far-date"), client.batch as batch:
+    with pytest.raises(BatchError, match="far-date"), client.batch as batch:
         batch.add_data_object(values, "Site", ONE)
 
 
@@ -182,11 +182,12 @@ def test_a_far_date_without_an_index_is_stored_beside_the_date_of_an_expiry(clie
     assert stored(client, "Club") == {ONE: {"founded": FAR}}
 
 
-def test_local_mode_stores_a_blank_text():
+def test_local_mode_refuses_a_blank_text():
     client = weaviate.Client(":memory:")
     client.schema.create_class(SITE)
 
-    assert create(client, {"code": ""}) == {"code": ""}
+    with pytest.raises(ValueError, match="blank-text"):
+        create(client, {"code": ""})
 
 
 @pytest.fixture(scope="module")

@@ -1,0 +1,111 @@
+"""A dict that is read, edited and written back keeps its references and its own vectors as they were."""
+
+import pytest
+
+from tests.support.definitions import ONE, THREE, TWO, prop, stored
+from tests.support.stand_ins import DisguisedLocalMode, answer
+
+VECTOR = [1.0, 2.0]
+POST = [prop("title", "text"), prop("likes", "int"), prop("seen", "date"), prop("authors", "Writer")]
+
+
+def link(uuid):
+    return {"beacon": f"weaviate://localhost/Writer/{uuid}"}
+
+
+@pytest.fixture
+def server():
+    return DisguisedLocalMode()
+
+
+@pytest.fixture
+def client(server):
+    client = server.client(retry=None)
+    client.schema.create_class({"class": "Writer", "vectorizer": "none"})
+    client.schema.create_class({"class": "Post", "vectorizer": "none", "properties": POST})
+    for uuid in TWO, THREE:
+        client.data_object.create({}, "Writer", uuid)
+    values = {"title": "Tides", "likes": 1, "seen": "2026-01-01T00:00:00Z", "authors": [link(TWO)]}
+    client.data_object.create(values, "Post", ONE, VECTOR)
+    return client
+
+
+def read(client, uuid=ONE):
+    return client.data_object.get_by_id(uuid, class_name="Post")["properties"]
+
+
+def authors(client, uuid=ONE):
+    return [each["beacon"][-36:] for each in read(client, uuid)["authors"]]
+
+
+def vector(client):
+    return stored(client, "Post", "vector")[ONE] or None
+
+
+@pytest.mark.parametrize("container", [list, tuple])
+def test_edits_do_not_double_the_references(client, container):
+    for likes in 2, 3:
+        values = read(client)
+        client.data_object.update(values | {"likes": likes, "authors": container(values["authors"])}, "Post", ONE)
+
+    assert (read(client)["likes"], authors(client)) == (3, [TWO])
+
+
+def test_a_reference_beside_those_that_were_read_is_appended(client):
+    values = read(client)
+    values["authors"].append(link(THREE))
+
+    client.data_object.update(values, "Post", ONE)
+
+    assert authors(client) == [TWO, THREE]
+    assert len(values["authors"]) == 2
+
+
+def test_the_references_of_another_object_are_appended(client):
+    other = client.data_object.create({"authors": [link(THREE)]}, "Post")
+
+    client.data_object.update(read(client), "Post", other)
+
+    assert authors(client, other) == [THREE, TWO]
+
+
+def test_an_update_with_a_new_reference_is_one_request(server, client):
+    server.requests.clear()
+
+    client.data_object.update({"authors": [link(THREE)]}, "Post", ONE)
+
+    assert [each.method for each in server.requests] == ["PATCH"]
+    assert authors(client) == [TWO, THREE]
+
+
+@pytest.mark.parametrize("change", [{"likes": 2}, {"seen": "2027-01-01T00:00:00Z"}], ids=str)
+def test_a_replacement_keeps_the_own_vector(client, change):
+    client.data_object.replace(read(client) | change, "Post", ONE)
+
+    assert (read(client).items() >= change.items(), vector(client)) == (True, VECTOR)
+
+
+@pytest.mark.parametrize("key", ["title", "Title"])
+def test_a_new_text_does_not_get_the_vector_of_the_old_one(client, key):
+    client.data_object.replace({key: "Waves"}, "Post", ONE)
+
+    assert vector(client) is None
+
+
+@pytest.mark.parametrize("given", [[], [3.0, 4.0]], ids=str)
+def test_a_given_vector_is_written_without_a_read(server, client, given):
+    values = read(client)
+    server.requests.clear()
+
+    client.data_object.replace(values, "Post", ONE, given)
+
+    assert not any(each.method == "GET" and "/objects" in each.target for each in server.requests)
+    assert vector(client) == (given or None)
+
+
+def test_a_key_that_may_not_read_objects_still_replaces_one(server, client):
+    server.answers = {"include=vector": answer(403)}
+
+    client.data_object.replace({"likes": 2}, "Post", ONE)
+
+    assert read(client) == {"likes": 2}
