@@ -1,4 +1,4 @@
-"""A typed query without a limit, an offset or a search returns all of its matches."""
+"""A typed query without a limit or a search returns all of its matches, from its offset on."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest
     from weaviate._query.staged_query import StageFlow
 
-_OF_LISTS = frozenset({"consistencyLevel", "sort", "tenant", "where"})
+_OF_LISTS = frozenset({"consistencyLevel", "offset", "sort", "tenant", "where"})
 
 
 class AllMatches(Workaround[StagedQuery, JsonObject]):
@@ -37,22 +37,25 @@ class AllMatches(Workaround[StagedQuery, JsonObject]):
         lists = [(root, request) for root, request in query.classes() if _is_list(request)]
         for _, request in lists:
             if request.calls_models:
-                yield from self._limit_above_matches(request, DEFAULT_LIMIT + 1)
+                yield from self._limit_above_matches(request, request.offset + DEFAULT_LIMIT + 1)
         if self.server.connection.apis.is_local_mode and any(_is_unsorted_range(request) for _, request in lists):
             # Local mode would warn that a server fills the first answer with other matches. But a full one is dropped.
             query = query.with_requests(_with_whole_range, self.name)
+        if any("offset" in request.arguments for _, request in lists):
+            query = query.with_requests(_with_first_limit, self.name)
         answer: JsonObject = yield query
         if answer.get("errors"):
             return answer
         for root, request in lists:
-            if request.calls_models or len(_rows_in(answer, root.key, request)) < DEFAULT_LIMIT:
+            if request.calls_models or len(_rows_in(answer, root.key, request)) < _first_limit(request):
                 continue
             limit = yield from self._limit_above_matches(request, MOST_RESULTS)
-            whole: JsonObject = yield query.with_roots([root.with_fields([request.changed(limit=limit)])], self.name)
+            rest = request.changed(limit=limit - request.offset)
+            whole: JsonObject = yield query.with_roots([root.with_fields([rest])], self.name)
             if whole.get("errors"):
                 return whole
             rows = _rows_in(whole, root.key, request)
-            if len(rows) >= limit:  # objects were written in between
+            if request.offset + len(rows) >= limit:  # objects were written in between
                 raise _too_many(request, limit)
             answer["data"][root.key][request.key] = rows
         return answer
@@ -74,8 +77,19 @@ def _is_list(request: ClassRequest) -> bool:
     return request.kind == "Get" and request.arguments.keys() <= _OF_LISTS
 
 
+def _first_limit(request: ClassRequest) -> int:
+    return max(1, min(DEFAULT_LIMIT, MOST_RESULTS - request.offset))
+
+
+def _with_first_limit(request: ClassRequest) -> ClassRequest:
+    """Give a list with an offset a limit. The server has another default for it, which the client can't know."""
+    has_offset = _is_list(request) and "offset" in request.arguments
+    return request.changed(limit=_first_limit(request)) if has_offset else request
+
+
 def _is_unsorted_range(request: ClassRequest) -> bool:
-    return _is_list(request) and not request.keys and lone_range(request.where) is not None
+    is_unordered = not request.keys and "offset" not in request.arguments
+    return _is_list(request) and is_unordered and lone_range(request.where) is not None
 
 
 def _with_whole_range(request: ClassRequest) -> ClassRequest:
@@ -89,7 +103,7 @@ def _rows_in(answer: JsonObject, root_key: str, request: ClassRequest) -> list[J
 def _too_many(request: ClassRequest, limit: int) -> QueryValueError:
     if request.calls_models:
         return QueryValueError(
-            f"this query would call a model for {limit:,} or more objects of {request.name}: "
+            f"this query would call a model for {limit - request.offset:,} or more objects of {request.name}: "
             "set the number with with_limit"
         )
     return QueryValueError(

@@ -17,7 +17,6 @@ import sys
 import uuid
 from collections.abc import Callable, Mapping
 from decimal import Decimal
-from difflib import get_close_matches
 from enum import Enum
 from fractions import Fraction
 from functools import cache
@@ -42,7 +41,6 @@ from weaviate.gql.document import (
     string_node,
 )
 from weaviate.types import is_list, is_list_or_tuple, is_mapping
-from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -286,9 +284,8 @@ _MAP = re.compile(r"\{(?:String:)?\s*(.+)\}")
 class ArgumentChecker:
     """Checks query arguments against the types in the generated tables, and converts them to AST nodes.
 
-    `validation` is the option of `Config`. "static" drops unknown keys with a warning, because v3 dropped them too.
-    "schema" raises an error for unknown keys. "off" passes on unknown arguments, keys and enum values, for servers that
-    are newer than the tables.
+    `validation` is the option of `Config`. "off" passes on unknown arguments, keys and enum values, for servers that
+    are newer than the tables. The other levels raise an error for them.
 
     `checks` maps type names to check functions, for types that the tables do not describe.
     """
@@ -400,20 +397,16 @@ class ArgumentChecker:
         def check(value: Any, path: str) -> ValueNode:
             given = checked_mapping(value, path)
             entries: list[tuple[str, ValueNode]] = []
-            unknown: list[Any] = []
             for key, item in given.items():
                 if item is None:
                     continue
                 check_item = checks.get(key)
                 if check_item is None:
                     if self.strict and key not in types:
-                        unknown.append(key)
-                        continue
+                        raise unknown_key(key, path, types)
                     check_item = checks[key] = self._key(key, path, types)
                 entries.append((key, check_item(item, f"{path}.{key}")))
             missing = [key for key in required if given.get(key) is None]
-            if unknown:
-                self.leave_out({key: given[key] for key in unknown}, path, types, is_complete=not missing)
             if missing:
                 raise QueryKeyError(f"{path} needs the key {missing[0]!r}")
             return object_node(entries)
@@ -426,35 +419,12 @@ class ArgumentChecker:
         checked_name(key, f"a key of {path}")
         return json_value
 
-    def leave_out(self, keys: Mapping[Any, Any], path: str, known: Iterable[str], *, is_complete: bool) -> None:
-        """Warn that the unknown `keys` of an input object are dropped from the query.
-
-        Raises an error instead for a key that resembles a known one or holds a filter, because the query would find
-        other objects without it. Also raises with `validation="schema"`, if the first key is not a string, or if
-        `is_complete` is False. False means that a required key is missing, which an unknown key may misspell.
-        """
-        names = [name.lower() for name in known]
-        for key, value in keys.items():
-            if get_close_matches(str(key).lower(), names, cutoff=0.65) or _holds_filter(value):
-                raise unknown_key(key, path, known)
-        errors = [unknown_key(key, path, known) for key in keys]
-        if self.validation == "schema" or not is_complete or isinstance(errors[0], QueryTypeError):
-            raise errors[0]
-        Warnings.unknown_query_keys("; ".join(map(str, errors)))
-
-
-def _holds_filter(value: Any) -> bool:
-    """Return True for a filter dict, a typed filter, and a list with one of them."""
-    items = value if is_list_or_tuple(value) else [value]
-    return any(is_mapping(content := getattr(item, "content", item)) and "operator" in content for item in items)
-
 
 @cache
 def default_checker(validation: str = "static") -> ArgumentChecker:
     """Return a cached checker of query arguments, which uses the GraphQL types that come with this package.
 
-    `validation` is the option of `Config`. It decides whether an unknown key is dropped with a warning ("static"),
-    raises an error ("schema") or is passed on ("off").
+    `validation` is the option of `Config`. With "off", an unknown key is passed on, and raises no error.
     """
     return ArgumentChecker(weaviate_graphql.tables, validation=validation)
 

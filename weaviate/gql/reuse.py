@@ -8,15 +8,22 @@ another:
 * If that call fails, the builder can be corrected. Only the filter and the sort that it sent take no additions.
 * A thread does not send the page that another thread has put in place of its own.
 
+v3 programs also loop over one builder. So while an untyped, blocking builder has had only one caller, that caller can
+change it between its calls. Each call then takes one value for each clause, a filter gives way only to one with the
+same paths and operators, and a filter or sort that was sent still takes no additions.
+
 The errors don't name the earlier value, which may be another user's.
 """
 
 from __future__ import annotations
 
-from threading import Lock, get_ident
+import sys
+from contextlib import suppress
+from threading import RLock, get_ident, local
 from typing import TYPE_CHECKING, Any
 
 from weaviate.exceptions import QueryValueError
+from weaviate.gql.where import differs_only_in_values, is_same_filter
 
 if TYPE_CHECKING:
     from collections.abc import Container, Iterable, Mapping
@@ -27,7 +34,14 @@ SELECTION = "selection"
 """The name for all clauses that select something, such as `with_additional`."""
 
 _PAGE = ("after", "limit", "offset")
-_ONE_VALUE = frozenset({"bm25", "hybrid", "tenant"})
+_ONE_VALUE = {
+    "bm25": "use query.copy().with_bm25(...)",
+    "boost": "pass all conditions to one with_boost, or use query.copy().with_boost(...)",
+    "groupBy": "a query groups by one property, so group a query.copy() by the other",
+    "hybrid": "use query.copy().with_hybrid(...)",
+    "tenant": "use query.copy().with_tenant(...)",
+}
+"""The clauses that take no second value, each with the advice for a program that gives one."""
 _ADDED_UP = ("sort", "where")
 
 
@@ -39,40 +53,124 @@ class _AllButThePage:
 ALL_CLAUSES: Container[str] = _AllButThePage()
 
 
+class _Thread(local):
+    """Tells threads apart. Their ids can't, because a new thread often gets the id of one that has ended."""
+
+    def __init__(self) -> None:
+        self.token = object()
+
+
+_THREAD = _Thread()
+
+
+def _current_caller() -> tuple[object, object, Any]:
+    """Return the running thread, greenlet and task. A library that is not loaded runs none, so none is imported."""
+    greenlet: Any = None
+    task: Any = None
+    if get_greenlet := getattr(sys.modules.get("greenlet"), "getcurrent", None):
+        greenlet = get_greenlet()
+        if greenlet.parent is None:  # the thread itself, which may have used the builder before that import
+            greenlet = None
+    for module in "asyncio", "trio.lowlevel":
+        if task is None and (get_task := getattr(sys.modules.get(module), "current_task", None)):
+            with suppress(RuntimeError):  # no loop is running
+                task = get_task()
+    return _THREAD.token, greenlet, task
+
+
+def _has_ended(task: Any) -> bool:
+    """Return True for an asyncio task that is done."""
+    return hasattr(task, "done") and bool(task.done())
+
+
 class Usage:
     """What the callers of one builder have set and sent. A copy of the builder starts with a new one."""
 
-    __slots__ = ("_chosen", "_ended", "_running", "_unsent_pages", "filter_lock")
+    __slots__ = (
+        "_chosen",
+        "_ended",
+        "_given_filter",
+        "_is_reusable",
+        "_named",
+        "_only_caller",
+        "_running",
+        "_sent",
+        "_unsent_pages",
+        "lock",
+    )
 
-    def __init__(self) -> None:
-        self.filter_lock = Lock()
-        """Keeps a thread from overwriting the filter that another thread is adding."""
+    def __init__(self, is_reusable: bool) -> None:
+        self.lock = RLock()
+        """Held from the check of a change until the builder has it."""
+        self._is_reusable = is_reusable
+        self._only_caller = _current_caller() if is_reusable else None
         self._chosen: dict[str, ValueNode] = {}
+        self._given_filter: ValueNode | None = None  # by `with_where`
+        self._named: set[str] = set()  # the clauses that were set or repeated since the last call
+        self._sent: Container[str] = ()  # the arguments of the last call
         self._unsent_pages: dict[tuple[int, str], ValueNode] = {}  # by thread and clause
         self._running: list[Container[str]] = []  # the clauses that each call has fixed
         self._ended: set[Container[str]] = set()
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return Usage, ()  # an unpickled builder is a copy
+        self.touch()
+        return Usage, (self._is_reusable,)  # an unpickled builder is a copy
+
+    def touch(self) -> None:
+        """Record that the current caller uses the builder. From a second caller on, it counts as shared for good."""
+        if self._only_caller is None or self._only_caller == (caller := _current_caller()):
+            return
+        with self.lock:
+            earlier = self._only_caller
+            # A notebook can run each cell as a new task of one thread. A task that has ended waits for no rows.
+            is_next_task = earlier is not None and earlier[:2] == caller[:2] and _has_ended(earlier[2])
+            self._only_caller = caller if is_next_task else None
+
+    def _is_between_own_calls(self) -> bool:
+        self.touch()
+        return self._only_caller is not None and bool(self._ended) and not self._running
 
     def is_fixed(self, name: str) -> bool:
         """Return True if a clause can no longer change, because the builder was sent."""
+        if self._is_between_own_calls():
+            return name in _ADDED_UP and name in self._sent
         if not (self._running or self._ended):
             return False
         return any(name in clauses for clauses in (*self._running, *self._ended))
 
     def accept(self, name: str, node: ValueNode, earlier: ValueNode | None) -> None:
-        """Record that a clause changes from `earlier` to `node`. Raises `QueryValueError` if it may not."""
+        """Record that a clause changes from `earlier` to `node`. Raises `QueryValueError` if it may not.
+
+        The caller holds `lock`.
+        """
+        if self.is_fixed(name) and node != earlier:
+            raise already_sent(name)
         if name in _PAGE:
             self._unsent_pages[get_ident(), name] = node
-        elif self.is_fixed(name) and node != earlier:
-            raise already_sent(name)
-        # `setdefault` is atomic, so only one of two threads gets its value in.
-        elif name in _ONE_VALUE and self._chosen.setdefault(name, node) != node:
+        elif name in _ONE_VALUE:
+            if self._chosen.get(name, node) != node and not self._may_replace(name):
+                raise QueryValueError(
+                    f"this query already has another {name}, and a second would replace it for all who share the "
+                    f"query: {_ONE_VALUE[name]}"
+                )
+            self._chosen[name] = node
+        self._named.add(name)
+
+    def accept_filter(self, node: ValueNode, earlier: ValueNode | None) -> None:
+        """Do what `accept` does, for the filter of a `with_where`."""
+        if earlier is None or is_same_filter(earlier, node):
+            self.accept("where", node, earlier)
+        elif self._may_replace("where") and earlier is self._given_filter and differs_only_in_values(earlier, node):
+            self._named.add("where")
+        else:
             raise QueryValueError(
-                f"this query already has another {name}, and with_{name} would change it for all who share the query: "
-                f"use query.copy().with_{name}(...)"
+                "this query already has a filter. To apply both, use and_where. For another filter, build a new query, "
+                "or copy() one that has no filter yet"
             )
+        self._given_filter = node
+
+    def _may_replace(self, name: str) -> bool:
+        return self._is_between_own_calls() and name not in self._named
 
     def take_page(self, arguments: Mapping[str, ValueNode]) -> None:
         """Record that this thread sends `arguments`. Raises `QueryValueError` if it has asked for another page."""
@@ -93,9 +191,11 @@ class Usage:
             if unsent is node:
                 self._unsent_pages.pop(key, None)
 
-    def begin(self, clauses: Container[str]) -> None:
-        """Fix these clauses while a call runs."""
+    def begin(self, clauses: Container[str], arguments: Container[str]) -> None:
+        """Fix these clauses while a call runs that sends `arguments`."""
         self._running.append(clauses)
+        self._sent = arguments
+        self._named.clear()
 
     def end(self, clauses: Container[str], kept: Container[str]) -> None:
         """End a call that began with `clauses`. Those in `kept` stay fixed."""
@@ -114,8 +214,8 @@ class Sending:
     def __init__(self, clauses: Container[str], parts: Iterable[tuple[Usage, Container[str]]]) -> None:
         self._clauses = clauses
         self._parts = list(parts)
-        for usage, _ in self._parts:
-            usage.begin(clauses)
+        for usage, arguments in self._parts:
+            usage.begin(clauses, arguments)
 
     def __enter__(self) -> None:
         pass
@@ -135,14 +235,4 @@ class Sending:
 
 def already_sent(name: str) -> QueryValueError:
     """Return the error for the change of a clause that is fixed."""
-    return QueryValueError(
-        f"this query was sent, so its {name} can't change, only its limit, offset and cursor: change query.copy()"
-    )
-
-
-def second_filter() -> QueryValueError:
-    """Return the error for a `with_where` that would replace a filter."""
-    return QueryValueError(
-        "this query already has a filter. To apply both, use and_where. For another filter, build a new query, or "
-        "copy() one that has no filter yet"
-    )
+    return QueryValueError(f"this query was sent, so its {name} can't change: change query.copy()")

@@ -207,10 +207,14 @@ def in_final_order(draft, offers):
     return offers
 
 
+def is_list(draft):
+    return not (draft.searches or draft.has("with_boost"))
+
+
 def page_size(draft):
     if draft.limit:
         return draft.limit
-    has_low_default = draft.has("with_offset") and not (draft.depth or draft.max_distance)
+    has_low_default = draft.has("with_offset") and not (is_list(draft) or draft.depth or draft.max_distance)
     return 10 if has_low_default else 100
 
 
@@ -321,17 +325,15 @@ def is_quoted(text, prompt):
 
 
 def parts_with_own_limit(draft):
-    """Return the number of searches or shards that may each add up to the object limit, without a warning."""
+    """Return the number of shards that may each add up to the object limit, without a warning."""
     shards = 3 if draft.shelf.name == "ShardedOffer" else 1
-    if not draft.object_limit or draft.depth:
+    if not draft.object_limit or draft.depth or draft.has("with_hybrid"):
         return 1
-    if draft.has("with_hybrid"):
-        return 2 * shards
     return shards if draft.group else 1  # the client can't tell if the groups leave objects out
 
 
 def check_bounds(draft, rows):
-    """Check the count of an aggregate whose object limit applies to several parts."""
+    """Check the count of an aggregate whose object limit applies to several parts, or to a ranking that is not known."""
     count = sum(row.count for row in rows)
     assert count <= draft.object_limit * parts_with_own_limit(draft), f"too many objects: {count}"
     assert draft.limit or count >= min(draft.object_limit, total(draft)), f"too few objects: {count}"

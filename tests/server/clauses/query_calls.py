@@ -203,6 +203,8 @@ class GetTrial(Trial):
             query = getattr(query, clause.method)(*clause.plain, **clause.keywords)
         if self.draft.group:
             query.with_additional("group { hits { _additional { id } } }")
+        if rules.is_list(self.draft) and self.draft.has("with_offset"):  # only a typed list needs no limit for that
+            query.with_limit(rules.page_size(self.draft))
         rows = rows_in(query.do())
         self.check_effect()
         if self.draft.group:
@@ -235,7 +237,8 @@ class AggregateTrial(Trial):
 
     def check_rows(self, rows):
         self.check_effect()
-        if rules.parts_with_own_limit(self.draft) > 1:
+        is_cut_hybrid = self.draft.has("with_hybrid") and self.draft.object_limit and not self.draft.depth
+        if is_cut_hybrid or rules.parts_with_own_limit(self.draft) > 1:
             rules.check_bounds(self.draft, rows)
         else:
             rules.check_metrics(self.draft, rows, self.covered_offers())

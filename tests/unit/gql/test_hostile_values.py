@@ -20,7 +20,7 @@ def leaf(**value):
     return {"path": ["p"], "operator": "Equal", **value}
 
 
-pytestmark = pytest.mark.filterwarnings("ignore:Unknown keys", r'ignore:.* contains \\"')
+pytestmark = pytest.mark.filterwarnings(r'ignore:.* contains \\"')
 
 TEXT_SLOTS = {
     "where.valueText": lambda text: get().with_where(leaf(valueText=text)),

@@ -1,17 +1,22 @@
 """A builder refuses a change that could give one caller the rows of another, and accepts the loops of right programs."""
 
+import asyncio
 import copy
 import pickle
+import random
 import threading
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from dataclasses import dataclass
 
+import anyio
 import numpy as np
 import pytest
 
 import weaviate
 from tests.support.definitions import prop, rows
 from tests.support.expiring_classes import typed
+from weaviate import boost
 from weaviate.exceptions import QueryValueError, WeaviateGraphQLError
 from weaviate.gql.get import GetBuilder
 
@@ -124,6 +129,23 @@ def test_a_second_search_raises_and_the_first_stays(query, method):
     assert "sea" in query.build()
 
 
+def test_a_second_boost_or_group_raises_and_only_a_copy_takes_it(client, query):
+    query.with_bm25("sea").with_boost(boost.filter(SMALL)).with_group_by(["owner"], 2, 2)
+    groups = client.query.aggregate("Order").with_meta_count().with_group_by_filter(["owner"])
+    before = query.build(), groups.build()
+
+    with pytest.raises(QueryValueError, match="all conditions to one with_boost"):
+        query.with_boost(boost.filter(POSITIVE))
+    with pytest.raises(QueryValueError, match="groups by one property"):
+        query.with_group_by(["title"], 2, 2)
+    with pytest.raises(QueryValueError, match="groups by one property"):
+        groups.with_group_by_filter(["title"])
+
+    assert (query.build(), groups.build()) == before
+    assert "GreaterThan" in query.copy().with_boost(boost.filter(POSITIVE)).build()
+    assert "title" in groups.copy().with_group_by_filter(["title"]).build()
+
+
 def test_a_search_is_no_second_tenant(query):
     assert set(values(query.with_tenant("ben").with_bm25("sea"), "owner")) == {"ben"}
 
@@ -153,8 +175,8 @@ SENDS = {
 
 
 @pytest.mark.parametrize("change", CHANGES.values(), ids=CHANGES)
-def test_a_sent_query_refuses_a_change_that_its_copies_take(query, change):
-    before = query.do(), query.build()
+def test_a_sent_query_that_threads_share_refuses_a_change_that_its_copies_take(query, change):
+    before = in_new_thread(query.do), query.build()
 
     with pytest.raises(QueryValueError, match=r"was sent.* query\.copy\(\)"):
         change(query)
@@ -182,7 +204,7 @@ def test_requests_may_share_a_query_that_they_change_after_into(client):
 def test_a_sent_aggregate_takes_no_other_metrics(client):
     by_name = client.query.aggregate("Order").with_fields("n { sum }")
     of_class = client.query.aggregate(Order).with_fields(Order.n.agg.sum)
-    by_name.do()
+    in_new_thread(by_name.do)
     of_class.do()
 
     by_name.with_fields("n { sum }")
@@ -226,6 +248,183 @@ def test_an_unpickled_query_is_a_copy():
     assert "ben" in pickle.loads(pickle.dumps(query)).with_tenant("ben").build()
 
 
+# The loops of v3 programs
+
+
+def above(number):
+    return {**POSITIVE, "valueInt": number}
+
+
+@pytest.mark.parametrize("change", CHANGES.values(), ids=CHANGES)
+def test_its_only_thread_can_change_an_untyped_query_that_was_sent(query, change):
+    query.do()
+    expected = change(query.copy()).build()
+
+    assert change(query).build() == expected
+
+
+def test_one_thread_can_loop_over_tenants_keywords_and_the_values_of_a_filter(client, query):
+    counts = client.query.aggregate("Order").with_meta_count()
+
+    assert [set(values(query.with_tenant(name), "owner")) for name in ("ben", "anna")] == [{"ben"}, {"anna"}]
+    assert [sorted(values(query.with_where(above(n)))) for n in (2, 1, 1, 3)] == [[3], [2, 3], [2, 3], []]
+    assert [values(query.with_where(above(2)).with_bm25(word)) for word in ("sea", "bread")] == [[3], []]
+    totals = [counts.with_where(above(n)).do()["data"]["Aggregate"]["Order"] for n in (0, 2)]
+    assert totals == [[{"meta": {"count": 3}}], [{"meta": {"count": 1}}]]
+
+
+def test_a_query_of_the_asyncio_client_is_not_reused():
+    async def request():
+        async with weaviate.AsyncClient(":memory:") as client:
+            await client.schema.create_class({"class": "Note", "properties": [prop("title", "text")]})
+            query = client.query.get("Note", ["title"])
+            await query.with_bm25("sea").do()
+            query.with_bm25("bread")
+
+    with pytest.raises(QueryValueError, match="was sent"):
+        asyncio.run(request())
+
+
+def test_one_thread_can_read_pages_by_their_last_value(query):
+    pages = [values(query.with_sort(BY_NUMBER).with_limit(2))]
+    while pages[-1]:
+        pages.append(values(query.with_where(above(pages[-1][-1]))))
+
+    assert pages == [[0, 1], [2, 3], []]
+
+
+@pytest.mark.parametrize(
+    ("start", "change"),
+    [
+        (lambda query: query.with_where(POSITIVE), lambda query: query.with_where(SMALL)),
+        (lambda query: query.with_where(POSITIVE), lambda query: query.with_where({**POSITIVE, "path": ["other"]})),
+        (lambda query: query.with_where(POSITIVE), lambda query: query.and_where(SMALL)),
+        (lambda query: query.and_where(POSITIVE), lambda query: query.with_where(above(-1))),
+        (lambda query: query.with_where(POSITIVE).copy(), lambda query: query.with_where(above(-1))),
+        (lambda query: query.with_where(POSITIVE), lambda query: query.with_where(POSITIVE).with_where(above(-1))),
+        (lambda query: query.with_where(POSITIVE), lambda query: query.with_tenant("anna").with_tenant("ben")),
+        (
+            lambda query: query.with_where(POSITIVE).with_sort(BY_NUMBER),
+            lambda query: query.with_sort({"path": "title"}),
+        ),
+    ],
+)
+def test_a_reused_query_keeps_an_owners_filter_and_takes_one_value_for_each_call(query, start, change):
+    query = start(query)
+    before = query.do()
+
+    with pytest.raises(QueryValueError):
+        change(query)
+
+    assert query.do() == before
+
+
+TOUCHES = {
+    "the same tenant": lambda _, query: query.with_tenant("ben"),
+    "no filter": lambda _, query: query.with_where(None),
+    "no cursor": lambda _, query: query.with_after(None),
+    "a limit": lambda _, query: query.with_limit(9),
+    "copy": lambda _, query: query.copy(),
+    "build": lambda _, query: query.build(),
+    "do": lambda _, query: query.do(),
+    "multi_get": lambda client, query: client.query.multi_get([query]),
+}
+
+
+@pytest.mark.parametrize("touch", TOUCHES.values(), ids=TOUCHES)
+def test_any_use_by_another_thread_ends_the_reuse(client, query, touch):
+    query.with_tenant("ben").do()
+
+    in_new_thread(touch, client, query)
+
+    with pytest.raises(QueryValueError, match="was sent"):
+        query.with_tenant("anna")
+
+
+def test_a_thread_does_not_inherit_the_query_of_one_that_has_ended(client):
+    def first_request():
+        query = client.query.get("Order", ["owner"]).with_tenant("ben")
+        query.do()
+        return query
+
+    query = in_new_thread(first_request)
+
+    with pytest.raises(QueryValueError, match="was sent"):
+        in_new_thread(query.with_tenant, "anna")  # usually with the same thread id
+
+
+def test_a_greenlet_is_another_caller(query):
+    greenlet = pytest.importorskip("greenlet")
+    greenlet.greenlet(query.with_tenant).switch("ben")
+    query.do()
+
+    with pytest.raises(QueryValueError, match="was sent"):
+        query.with_tenant("anna")
+
+
+@pytest.mark.parametrize("backend", ["asyncio", "trio"])
+def test_a_task_is_another_caller(client, backend):
+    async def other_request(query):
+        query.with_tenant("ben").do()
+        with pytest.raises(QueryValueError, match="was sent"):
+            query.with_tenant("anna")
+
+    async def request():
+        query = client.query.get("Order", ["owner"]).with_tenant("ben")
+        async with anyio.create_task_group() as tasks:
+            tasks.start_soon(other_request, query)
+        return set(values(query, "owner"))
+
+    assert anyio.run(request, backend=backend) == {"ben"}
+
+
+def test_the_cells_of_a_notebook_can_be_tasks(client):
+    async def first_cell():
+        query = client.query.get("Order", ["owner"])
+        query.do()
+        return query
+
+    async def second_cell(query):
+        return rows(query.with_additional("vector"))
+
+    with asyncio.Runner() as runner:
+        assert "vector" in runner.run(second_cell(runner.run(first_cell())))[0]["_additional"]
+
+
+@pytest.mark.stress
+def test_no_order_of_calls_gives_a_thread_the_rows_of_another(client):
+    """The threads take turns. Each answer must have the tenant and the number that its thread has named last."""
+    clauses = {
+        "owner": lambda query, name: query.with_tenant(name),
+        "n": lambda query, number: query.with_where({"path": ["n"], "operator": "Equal", "valueInt": number}),
+    }
+    choices = {"owner": ["anna", "ben"], "n": [1, 2]}
+    changes = checked = 0
+    with ThreadPoolExecutor(1) as first, ThreadPoolExecutor(1) as second:
+        for seed in range(300):
+            draw = random.Random(seed)
+            query = first.submit(client.query.get, "Order", ["owner", "n"]).result()
+            named = {first: {}, second: {}}
+            share = draw.choice([0.1, 0.3, 0.5])
+            for _ in range(14):
+                thread = second if draw.random() < share else first
+                step = draw.choice(["owner", "owner", "n", "n", "do", "do", "do", "copy"])
+                if step in clauses:
+                    value = draw.choice(choices[step])
+                    with suppress(QueryValueError):
+                        thread.submit(clauses[step], query, value).result()
+                        changes += named[thread].get(step, value) != value
+                        named[thread][step] = value
+                else:
+                    sent = query if step == "do" else thread.submit(query.copy).result()
+                    found = thread.submit(rows, sent).result()
+                    assert found, seed
+                    assert all(row.items() >= named[thread].items() for row in found), seed
+                    checked += all(named.values())
+
+    assert min(changes, checked) > 50
+
+
 # After a failure
 
 
@@ -259,7 +458,7 @@ def test_a_failed_count_has_sent_no_sort(client):
 
 
 def test_a_failure_does_not_free_a_query_that_was_answered(query):
-    query.do()
+    in_new_thread(query.do)
     assert "errors" in query.with_limit(1_000_000).do()
 
     with pytest.raises(QueryValueError, match="was sent"):

@@ -190,7 +190,7 @@ def paying(request):
         lambda client: grouped(client, "next").with_generate("Shorten {text}"),
         lambda client: grouped(client, "page").with_generate(grouped_task="Sum up"),
         lambda client: grouped(client, "page").with_rerank("text", "tides"),
-        lambda client: grouped(client, "text").with_group_by(["text", "page"], 2, 2).with_generate("Shorten {text}"),
+        lambda client: grouped(client, "text").copy().with_group_by(["text", "page"], 2, 2).with_generate("Say {text}"),
         lambda client: client.query.get("Chunk", ["text"]).with_hybrid("tides").with_group_by(["place"], 2, 2),
     ],
     ids=["generate", "grouped task", "rerank", "two properties", "embed"],

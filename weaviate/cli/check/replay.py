@@ -28,7 +28,6 @@ from weaviate.gql.execute import QueryText
 from weaviate.gql.get import GetBuilder
 from weaviate.gql.multi_get import MultiGetBuilder
 from weaviate.gql.validation import without_depths
-from weaviate.gql.where import plain_where
 from weaviate.search.graphql_errors import is_unknown_class
 from weaviate.search.introspection import is_introspection
 from weaviate.search.translation import Translation
@@ -126,7 +125,6 @@ def _raw(gql_query: str) -> QueryText:
 
 
 def _delete_objects(class_name: str, where: Where) -> GetBuilder:
-    plain_where(where, is_strict=True)
     return _get(class_name, "__typename").with_where(where)
 
 

@@ -133,7 +133,7 @@ def _filter_of(scope: Any) -> JsonObject | None:
     if isinstance(scope, bool):  # `chunk.doc == "a.pdf"`, with an object in place of its class
         raise TypeError(f"{advice}, {scope} was given")
     if not isinstance(scope, str):
-        return plain_where(scope, "delete_missing", is_strict=True)
+        return plain_where(scope, "delete_missing")
     if scope != "all":
         raise ValueError(f"{advice}, {scope!r} was given")
     return None
