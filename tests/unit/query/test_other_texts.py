@@ -137,6 +137,10 @@ REACHED = {
         ["work", "after work"],
         ["after work"],
     ),
+    "single words": (name("ContainsAny", ["report", "notes"]), "name", "report", "annual report"),
+    "a word that all must have": (name("ContainsAll", ["report"]), "name", "report", "report-2024.pdf"),
+    "a word as a pattern": (name("Like", "report"), "name", "report", "annual report"),
+    "negated single words": (negated(name("ContainsNone", ["report"])), "name", "report", "annual report"),
     "one of several phrases": (name("ContainsAny", ["notes", "red sea"]), "name", "notes", "sea red"),
     "a phrase split at spaces": (text("code", "ContainsAny", ["x", "b c"]), "code", "b c", "c b"),
     "a phrase in lower case": (text("label", "ContainsAny", ["b c"]), "label", "b c", "c b"),
@@ -195,6 +199,27 @@ def test_texts_on_which_both_agree_are_deleted(case):
 )
 def test_single_words_ask_for_words(where, row):
     assert Files(row).delete(where) == 1
+    assert Files(*[row] * (SAMPLE + 1)).delete(where) == SAMPLE + 1
+
+
+@pytest.mark.parametrize("are_too_many", [False, True], ids=["by an aggregate", "by pages"])
+def test_a_word_that_is_a_whole_text_beyond_the_sample_stops_a_write(are_too_many):
+    files = Files(*[{"name": "annual report"}] * SAMPLE, {"name": "report"})
+    where = name("ContainsAny", ["report", "notes"])
+    if are_too_many:
+        texts = {"name": {"topOccurrences": [{"value": str(number)} for number in range(10_001)]}}
+        files.answers["topOccurrences"] = answer(200, {"data": {"Aggregate": {"File": [texts]}}})
+
+    files.assert_refused(where, "whose name is 'annual report'")
+    with pytest.raises(QueryValueError, match="whose name is 'annual report'"):
+        files.own.batch.update_objects("File", {"size": 1}, where=where)
+
+
+@pytest.mark.parametrize(("exact", "deleted"), [(True, 1), (False, 2)])
+def test_exact_says_if_single_words_are_whole_texts(exact, deleted):
+    files = Files({"name": "report"}, {"name": "annual report"})
+
+    assert files.delete(name("ContainsAny", ["report", "notes"]), exact=exact) == deleted
 
 
 @pytest.mark.parametrize(
@@ -355,6 +380,7 @@ def test_a_text_that_arrives_after_the_check_of_a_large_delete_is_spared():
 def test_a_delete_reaches_a_match_that_the_replica_of_the_query_lacks():
     files = Files({"name": "draft"}, shown={"replicationConfig": {"factor": 3}})
     files.answers["/v1/graphql"] = answer(200, {"data": {"Get": {"File": []}}})
+    files.answers["/v1/nodes"] = answer(200, {"nodes": [{"status": "HEALTHY", "shards": [{"name": "aBcDeF"}]}] * 3})
 
     files.delete(name("Equal", "draft"))
 

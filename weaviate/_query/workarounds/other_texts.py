@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
-from functools import partial
+from functools import cached_property, partial
 from itertools import compress
 from typing import TYPE_CHECKING
 
@@ -33,7 +33,7 @@ from weaviate.exceptions import QueryValueError
 from weaviate.search.fields import EnumName
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Mapping, Sequence
+    from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
     from weaviate._core.server_faults import Release
     from weaviate._query.class_request import ClassRequest, Rows
@@ -58,7 +58,8 @@ class OtherTexts(Workaround):
     `NotEqual "report.pdf"` skips "manual.pdf", `Like "Report*"` matches "Annual report", and `LessThan "m"` matches
     "Zoe Adams".
     Remedy: raise an error, unless the call has `exact=False`, or words and whole texts select the same objects. The
-    write then reaches only objects whose texts were compared.
+    write then reaches only objects whose texts were compared. Single words, as in `ContainsAny ["report"]`, are taken
+    for words unless one of them is the whole text of a match.
     Cost: a cached lookup of the class definition. Unless the tokenization is "field", the client also reads the texts
     of up to 100 matches, and of as many objects that may be skipped. If there are more, one aggregate usually settles
     it, or two sorted queries for a prefix in one shard. Otherwise the client reads the texts of all matches.
@@ -111,7 +112,12 @@ class _Comparison:
         """The conditions that the write itself compares as whole values."""
         self._doubted = [text for text in texts if text not in self._exact and _suggests_whole_texts(text)]
         """The conditions that the server compares by words, although the user may mean whole values."""
-        self._whole = ExactFilter(request.where, [*self._exact, *self._doubted])
+        self._words = [text for text in texts if text not in self._exact and _may_name_texts(text, request.where)]
+        """The conditions with single words. They mean words, unless a match has one of them as its whole text."""
+
+    @cached_property
+    def _whole(self) -> ExactFilter:
+        return ExactFilter(self._request.where, [*self._exact, *self._doubted])
 
     def checked_request(self) -> StageFlow[ClassRequest]:
         """Raise `QueryValueError` if words and whole texts disagree. Return a write that reaches no unchecked text."""
@@ -119,6 +125,8 @@ class _Comparison:
         for text in self._doubted:
             if text.is_nested:
                 raise NoAnswerError(f"{text.path[-1]} is in a nested object")
+        if request.among is None and not self._check.is_continued:
+            yield from self._doubt_words_that_are_texts()
         reaching = [text for text in self._doubted if _may_reach_others(text, request.where)]
         if request.among is not None:
             if reaching and request.among:
@@ -136,6 +144,29 @@ class _Comparison:
                 request = replace(request, is_provisional=True)
         yield from self._compare_skipped()
         return request
+
+    def _doubt_words_that_are_texts(self) -> StageFlow[None]:
+        for text in self._words:
+            if (yield from self._names_a_whole_text(text)):
+                self._doubted.append(text)
+
+    def _names_a_whole_text(self, text: TextCondition) -> StageFlow[bool]:
+        """Return True if a match of the write has one of the condition's values as its whole text."""
+
+        def has_value(rows: Iterable[JsonObject]) -> bool:
+            return any(text.values.intersection(text.texts(row)) for row in rows)
+
+        where = self._request.where
+        rows, is_complete = yield from rows_with_texts(self._server, text.selection, where)
+        if is_complete or has_value(rows):
+            return has_value(rows)
+        if len(text.path) == 1 and (stored := (yield from self._server.distinct(text.path[0], where))) is not None:
+            return not text.values.isdisjoint(stored)
+        pages = self._check.reader(where, ExactFilter(where, [text]))
+        while (page := (yield from pages.next_rows())) is not None:
+            if has_value(page.values()):
+                return True
+        return False
 
     def _compare_skipped(self) -> StageFlow[None]:
         where, release = self._request.where, self._server.release
@@ -266,6 +297,13 @@ def _suggests_whole_texts(text: TextCondition) -> bool:
     if text.definition.get("tokenization") in {"lowercase", "whitespace"}:
         return any(len(value.split()) != 1 for value in text.values)
     return not all(value.isalnum() for value in text.values)
+
+
+def _may_name_texts(text: TextCondition, where: JsonObject) -> bool:
+    """Return True if a condition selects by single words that could be whole texts, as ContainsAny ["report"] does."""
+    if not text.is_split or text.is_nested or _suggests_whole_texts(text):
+        return False
+    return _selects(text, where) and not any("*" in value for value in text.values)
 
 
 def _before_inner_wildcard(text: TextCondition) -> str | None:
