@@ -92,3 +92,31 @@ def test_jobs_wait_for_the_node_of_a_shard_without_replicas(cluster, end):
         assert list(client.data_object.iterate(names["Deleted"])) == []
         for job in JOBS.keys() - {"Deleted"}:
             assert_searchable(client, names[job])
+
+
+def test_writes_by_a_filter_spare_what_matches_only_on_a_restarted_replica(cluster):
+    names = ["StaleDeleted", "StaleCounted", "StaleUpdated"]
+    moved = [row | {"number": -1} for row in ROWS[:20]]
+    with weaviate.Client(cluster.urls[0]) as client:
+        client.batch.configure(consistency_level="ALL")
+        for name in names:
+            create(cluster, name, replicationConfig={"factor": 3})
+            client.batch.import_objects(ROWS, name)
+    cluster.stop(2)
+    cluster.wait_for_leader([0, 1])
+    with weaviate.Client(cluster.urls[0]) as client:
+        for name in names:
+            client.batch.import_objects(moved, name)
+    restart(cluster, 2)
+
+    with weaviate.Client(cluster.urls[2]) as client:
+        client.batch.delete_objects("StaleDeleted", EVERY_NOTE)
+        preview = client.batch.delete_objects("StaleCounted", EVERY_NOTE, dry_run=True)
+        client.batch.update_objects("StaleUpdated", {"number": 99}, where=EVERY_NOTE)
+
+        def numbers(name):
+            return [item["properties"]["number"] for item in client.data_object.iterate(name, consistency_level="ALL")]
+
+        assert numbers("StaleDeleted") == [-1] * 20
+        assert preview["results"]["matches"] == 40
+        assert numbers("StaleUpdated") == [-1] * 20 + [99] * 40

@@ -132,7 +132,7 @@ def test_a_deletion_by_the_rest_api_has_the_time_so_that_replicas_do_not_undo_it
 
     batch.delete_objects("A", WHERE)
 
-    assert before <= json.loads(server.requests[0].content)["deletionTimeUnixMilli"] <= time.time() * 1000
+    assert before <= json.loads(server.requests[-1].content)["deletionTimeUnixMilli"] <= time.time() * 1000
 
 
 IDS = [f"00000000-0000-0000-0000-00000000000{number}" for number in range(3)]
@@ -158,7 +158,10 @@ def test_all_matches_that_a_failed_shard_has_kept_are_failures(of_shard, repeat,
 
 def batch_with_messages(*answers, replicas=3):
     definition = answer(200, {"class": "A", "replicationConfig": {"factor": replicas}})
-    transport = ScriptedTransport([definition, found(*({"id": uuid, "status": "DRYRUN"} for uuid in IDS)), *answers])
+    all_nodes = answer(200, {"nodes": [{"status": "HEALTHY", "shards": [{"name": "anna"}]}] * replicas})
+    comparison = [all_nodes, found(), all_nodes] if replicas > 1 else []
+    preview = found(*({"id": uuid, "status": "DRYRUN"} for uuid in IDS))
+    transport = ScriptedTransport([definition, *comparison, preview, *answers])
     connection = connection_over(transport)
     connection.server_version = "1.39.0"
     return Batch(connection, use_messages=True), transport
