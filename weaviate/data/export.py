@@ -102,7 +102,7 @@ class BaseExport(Generic[T, B]):
         check_minimum(parallel, "parallel", 1)
         self._background = background
         self._reader = reader
-        self._ranges = UuidRanges(parallel) if resume is None else _resumed(reader.name, resume, parallel)
+        self._ranges = UuidRanges(parallel) if resume is None else _resumed(reader, resume, parallel)
         self._progress = progress
         self._bar = ExitStack()
         weakref.finalize(self, self._bar.close)  # if closed later, the bar may wait for a thread that has ended
@@ -114,7 +114,7 @@ class BaseExport(Generic[T, B]):
     def position(self) -> str | None:
         """The position after the last returned batch, for `export(..., resume=position)`. None if nothing is left."""
         ranges = self._ranges.position
-        return None if ranges is None else f"{self._reader.name}:{ranges}"
+        return None if ranges is None else f"{_source_of(self._reader)}:{ranges}"
 
     def _read_ahead(self) -> bool:
         """Start the next reads. Return False if the export is closed or complete."""
@@ -340,15 +340,22 @@ class AsyncExport(BaseExport[T, "BackgroundTasks[UuidRange | None]"]):
         await self.close()
 
 
-def _resumed(class_name: str, position: str, parallel: int) -> UuidRanges:
-    """Parse an export's `position` into the ranges left to read. Raises `ValueError` if it is not for this class."""
-    name, _, ranges = check_type(position, str, "resume").partition(":")
+def _source_of(reader: ObjectReader) -> str:
+    return f"{reader.name}/{reader.tenant}" if reader.tenant else reader.name
+
+
+def _resumed(reader: ObjectReader, position: str, parallel: int) -> UuidRanges:
+    """Parse a `position` into the ranges left to read. Raises `ValueError` if it is of another class or tenant."""
+    source, _, ranges = check_type(position, str, "resume").partition(":")
     try:
-        if name == class_name:
+        if source in {_source_of(reader), reader.name}:  # a position that 0.24.0 gave has no tenant
             return UuidRanges(parallel, ranges)
     except ValueError:
         pass
-    raise ValueError(f"resume={position!r} is not a position in an export of {class_name}: pass `export.position`")
+    raise ValueError(
+        f"resume={position!r} is not a position in an export of {_source_of(reader)}: "
+        "pass the `position` of an export of the same class and tenant"
+    )
 
 
 def _to_pandas(table: ArrowTable) -> pd.DataFrame:
