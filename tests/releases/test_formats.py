@@ -2,6 +2,7 @@
 
 import shutil
 import tarfile
+from pathlib import Path
 
 import pytest
 
@@ -11,6 +12,7 @@ from tests.releases.releases import FORMATS
 from tests.releases.repeated_imports import CASES, SOURCES, class_name_of, read_record, repeat
 from tests.releases.stored_books import BOOKS, ONE, TENANTS
 from tests.releases.write_formats import SAMPLES
+from tests.support.definitions import typed
 from weaviate.cli.command_line import main
 
 IMPORTS = read_record(FORMATS / "imports.jsonl")
@@ -89,6 +91,20 @@ def test_failed_rows_go_to_the_tenant_that_they_name():
 
     with weaviate.Client(path="library.db") as client:
         assert books(client, "carl") == BOOKS
+
+
+def test_corrected_failed_rows_of_format_2_get_the_content_uuids_of_their_source():
+    with weaviate.Client(path="library.db") as client:
+        client.schema.create_class({"class": "Book", "properties": typed(title="text", price="number")})
+    sample = FORMATS / "failed-2"
+    Path("failed.jsonl").write_text((sample / "failed.jsonl").read_text().replace('"many"', "2"))
+    Path("books.csv").write_text((sample / "books.csv").read_text().replace("many", "2"))
+
+    for name in "failed.jsonl", "books.csv":
+        assert main(["import", name, "--class", "Book", "--uuid", "content", "--url", "library.db"]) == 0
+
+    with weaviate.Client(path="library.db") as client:
+        assert sorted(properties["title"] for properties, _ in books(client).values()) == ["Eels", "Tides"]
 
 
 def test_the_last_release_has_imported_many_sources_by_key_and_by_content():

@@ -28,6 +28,12 @@ RowShard: TypeAlias = tuple[str, str | None]
 ASSIGNED_ID = "assignedId"
 """The field of `_additional` that records which uuid a failed row got, because its `id` may not be unique."""
 
+SAVED_ID = "savedId"
+"""Beside it, the content uuid of the row as it was saved, if that differs. It shows whether the row was edited."""
+
+FLOATS = "floats"
+"""The field of `_additional` with the properties whose whole numbers the source of a failed row hashes as 1.0."""
+
 SURVEYED_ROWS = 1000
 """The number of rows that are surveyed at a time. A source that can be read only once is surveyed this far."""
 

@@ -130,9 +130,10 @@ def test_an_upsert_creates_a_class_with_the_named_vectors(books):
     assert books.objects()[A]["vectors"] == {"title": [3, 4]}
 
 
-def test_an_import_into_a_new_class_keeps_vectors_as_a_property_and_so_does_an_update(books, caplog):
-    books.load([{"id": A, "vectors": {"wind": [1, 2]}}])
+def test_an_import_into_a_new_class_keeps_vectors_as_a_property_and_so_does_an_update(books):
+    with pytest.raises(ValueError, match="vector='vectors'"):
+        books.load([{"id": A, "vectors": {"wind": [1, 2]}}])
+    books.load([{"id": A, "vectors": {"wind": [1, 2]}}], rename={"vectors": "vectors"})
     update(books, [{"id": A, "vectors": {"wind": [3, 4]}}])
 
     assert books.column("vectors") == [{"wind": [3, 4]}]
-    assert "If it has named vectors: vector='vectors'" in caplog.text

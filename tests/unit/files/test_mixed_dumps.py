@@ -146,8 +146,12 @@ def test_an_object_with_its_creation_time_may_have_an_added_key(books):
 
 
 @pytest.mark.parametrize("form", ["csv", "xlsx", "pandas"])
-@pytest.mark.parametrize(("additional", "is_loss"), [({"id": uid(1)}, True), ({"distance": 0.5}, False)])
-def test_uuids_inside_a_text_get_a_note(books, caplog, form, additional, is_loss):
-    books.load(written([{"title": "Tides", "_additional": str(additional)}], form, books.folder))
+def test_uuids_inside_a_text_are_left_out_only_on_request(books, form):
+    rows = written([{"title": "Tides", "_additional": str({"id": uid(1)})}], form, books.folder)
 
-    assert ("_additional is left out with its uuids and vectors" in caplog.text) is is_loss
+    with pytest.raises(ValueError, match="its uuids and vectors can't be read") as raised:
+        books.load(rows)
+    books.load(rows, rename=raised.value.note.value)
+    books.load(written([{"title": "Eels", "_additional": str({"distance": 0.5})}], form, books.folder))
+
+    assert books.column("title") == ["Eels", "Tides"]

@@ -123,10 +123,9 @@ def test_skipped_rows_and_rows_that_the_server_refuses_have_their_lines(books, c
 
 
 def test_names_that_surprise_are_logged(books, caplog):
-    books.load([{"DESCRIPTION": "a", "embedding": [0.5, 1]}])
+    books.load([{"DESCRIPTION": "a"}])
 
     assert "'DESCRIPTION' as dESCRIPTION" in caplog.text
-    assert "If it is the vector: vector='embedding'" in caplog.text
 
 
 @pytest.mark.parametrize("options", [{}, DETECT, {"decimal": ","}])

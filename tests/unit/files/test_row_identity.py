@@ -131,6 +131,7 @@ def test_a_generator_that_reuses_its_row_is_compared_as_each_row_was(books):
 @pytest.mark.parametrize(("way_out", "count"), [("uuid", 1), ("content", 2)])
 @pytest.mark.parametrize("form", ["dicts", "generator", "pandas", "csv", "xlsx"])
 def test_a_dump_with_a_column_uuid_is_not_stored_a_second_time(books, form, way_out, count, if_exists):
+    books.create(title="text", uuid="uuid")
     books.load([{"id": uid(1), "title": "Tides"}])
     dump = [{"uuid": uid(1), "title": "Tides"}]
 
@@ -155,6 +156,7 @@ def test_a_typed_object_that_was_read_is_not_stored_a_second_time(books, way_out
 
 
 def test_a_column_with_the_uuids_of_something_else_is_a_property(books):
+    books.create(title="text", uuid="uuid")
     for number in 1, 2:
         books.load([{"uuid": uid(number), "title": "Tides"}])
 
@@ -173,16 +175,18 @@ def test_a_typed_object_that_was_read_from_another_tenant_is_no_second_copy(book
 
 
 def test_a_dump_is_refused_each_time_although_the_first_import_creates_its_properties(books):
+    books.create(title="text", uuid="text")
     books.load([{"id": uid(1), "title": "Tides"}])
 
     for _ in range(2):
         with pytest.raises(ValueError, match="would be stored again"):
-            books.load(books.file("a.csv", f"uuid,title\n{uid(1)},Tides\n"), detect_types=True)
+            books.load(books.file("a.csv", f"uuid,title,year\n{uid(1)},Tides,2020\n"), detect_types=True)
 
     assert books.column("title") == ["Tides"]
 
 
 def test_a_dump_is_refused_also_after_rows_without_a_uuid(books):
+    books.create(title="text", uuid="text")
     books.load([{"id": uid(1), "title": "Tides"}])
 
     with pytest.raises(ValueError, match=f"comes from the stored object {uid(1)}"):

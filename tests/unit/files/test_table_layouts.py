@@ -164,7 +164,7 @@ def test_a_header_that_names_no_property_needs_to_be_confirmed(stock):
     [
         ("name,color\nTea,green\n", {}, {"name": "Tea", "color": "green"}),
         (f"id,color\n{IDS[0]},green\n", {}, {"color": "green"}),
-        (f"uuid,color\n{IDS[0]},green\n", {}, {"uuid": IDS[0], "color": "green"}),
+        (f"uuid,color\n{IDS[0]},green\n", {"uuid": "uuid"}, {"color": "green"}),
         ('vector,color\n"[1, 2]",green\n', {}, {"color": "green"}),
         ("Product\nTea\n", {"rename": {"Product": "name"}}, {"name": "Tea"}),
         ("Product\nTea\n", {"rename": {"Product": "label"}}, {"label": "Tea"}),

@@ -12,6 +12,7 @@ from weaviate._core.hints import describe_vectors
 from weaviate._core.objects import vectors_in
 from weaviate._core.uuids import is_blank
 from weaviate._server.embed import Embed, text_name
+from weaviate.files.values.column_names import ColumnFinder
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
@@ -116,7 +117,7 @@ def text_column(
         return name
     found = next((each for each in columns if properties.get(each) == name), name)
     if found not in columns and isinstance(embed.text, str):
-        found = in_python.get(name, name)
+        found = ColumnFinder(columns, in_python).find(name)
     if found not in columns:
         shown = ", ".join(map(str, columns))
         raise ValueError(f"Embed names {name!r}, which is not among the columns: {shown}")

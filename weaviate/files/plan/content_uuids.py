@@ -1,7 +1,7 @@
 """Derives the uuids of `uuid="content"` from the class, the tenant and the properties of a row.
 
-A row is also looked up under the uuids that it may have got earlier: from the content that 0.23.0 hashed, and with
-other spellings of whole numbers. One empty cell makes pandas turn 1 into 1.0.
+A row is also looked up under the uuids that it may have got earlier: from the content that earlier releases hashed,
+and with other spellings of whole numbers. One empty cell makes pandas turn 1 into 1.0.
 """
 
 from __future__ import annotations
@@ -10,11 +10,12 @@ from itertools import islice, product
 from typing import TYPE_CHECKING, TypeAlias
 
 from weaviate._core.arguments import PROPERTY_NAME
-from weaviate._core.definitions import omit
+from weaviate._core.definitions import ABOUT, omit
 from weaviate._core.uuids import derived_uuid
 from weaviate.connect.encoding import encode_json
+from weaviate.files.rows import FLOATS
 from weaviate.files.values.cell_formats import LARGEST_INT, ShownCell
-from weaviate.files.values.column_names import EXTRA_COLUMN, property_name
+from weaviate.files.values.column_names import EXTRA_COLUMN, name_key, property_name
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -39,7 +40,11 @@ class ContentUuids:
         self.hashed_names = _hashed_names(properties, is_file=self._is_file)
         self._is_sheet = plan.layout.is_sheet
         self._keys = {name: self.hashed_names.get(place, place) for name, place in properties.items() if place}
-        self._left_out = [key for name, key in self._keys.items() if plan.names.is_property_listed(name)]
+        respelled = [name for name in listed_in_other_spelling(plan) if name in self._keys]
+        # 0.24.0 stored a column under a Python name, and left out the others. 0.23.0 left out all of them.
+        left_out = [name for name in respelled if name not in plan.request.in_python] or respelled
+        self._left_out = [self._keys[name] for name in left_out]
+        self._former_keys = {self._keys[name]: key for name, key in _unrenamed(plan).items() if name in self._keys}
 
     def content(self, row: JsonObject, values: JsonObject, *, is_converted: bool) -> JsonObject:
         """Return the dict to hash for a row.
@@ -51,6 +56,8 @@ class ContentUuids:
         if is_converted and not self._is_file:
             places = self._properties.items()
             content = {place: row[name] for name, place in places if place and row.get(name) is not None}
+        if floats := row.get(f"{ABOUT}.{FLOATS}"):
+            content = _respelled(content, dict.fromkeys(floats, float))
         if EXTRA_COLUMN in row:
             content = content | {name: value for name, value in row[EXTRA_COLUMN].items() if value is not None}
         if self._references:
@@ -74,15 +81,17 @@ class ContentUuids:
         return derived_uuid(text, f"{class_name or self._class_name}/{self._tenant or ''}/")
 
     def former(self, row: JsonObject, content: JsonObject) -> JsonObject | None:
-        """Return the content that 0.23.0 hashed for a row, or None if it equals `content`, which is today's.
+        """Return the content that an earlier release hashed for a row, or None if it equals today's `content`.
 
         * A merged cell of a sheet was empty, except in its first row.
         * A number in a format such as 00000 had no leading zeros.
         * A column was left out if `columns` listed only its property: `water_level` for `waterLevel`.
+        * Outside of files, a column kept its name if `rename` spelled it in another way.
         """
-        if not (self._is_sheet or self._left_out):
+        if not (self._is_sheet or self._left_out or self._former_keys):
             return None
         former = with_saved_cells(omit(content, *self._left_out), row, self._keys)
+        former = {self._former_keys.get(key, key): value for key, value in former.items()}
         return None if former == content else former
 
     def marked(self, uuids: Iterable[str], former: JsonObject, content: JsonObject) -> list[FormerUuid]:
@@ -93,6 +102,22 @@ class ContentUuids:
         for uuid in marked:
             uuid.unhashed = unhashed
         return marked
+
+
+def listed_in_other_spelling(plan: ImportPlan) -> list[str]:
+    """Return the columns that `columns` names with more than another case or spacing. Earlier uuids lack them."""
+    names, in_python = plan.names, plan.request.in_python
+    keys = {name_key(str(spelling)) for name in names.listed for spelling in (name, in_python.get(name, name))}
+    listed = [name for name in plan.columns if names.is_listed(name) and not names.is_renamed(name)]
+    return [name for name in listed if name_key(str(name)) not in keys]
+
+
+def _unrenamed(plan: ImportPlan) -> dict[str, str]:
+    """Return the key under which 0.24.0 hashed each column for which it ignored `rename`."""
+    if plan.layout.is_file:
+        return {}
+    ignored = plan.names.roles.renamed.keys() - plan.request.roles.renamed.keys()
+    return {name: property_name(name) or name for name in ignored if not PROPERTY_NAME.fullmatch(name)}
 
 
 def with_saved_cells(values: JsonObject, row: JsonObject, keys: Mapping[str, str | None]) -> JsonObject:

@@ -126,6 +126,8 @@ class PlanMaker:
         self._name_columns()
         plan = self.plan
         key = plan.columns.get(plan.names.uuid or "")
+        if key:  # its survey may have begun before the spelling of its name was known
+            key.mark_as_key()
         strings = {name: found for name in plan.columns if (found := _strings_of(plan, name))}
         plan.formats.decide(plan.layout, list(strings.values()))
         derives_uuids = key is not None and key.first is not None and not is_uuid(key.first)
@@ -217,7 +219,7 @@ def _index_fits(plan: ImportPlan, name: str) -> bool:
     target = plan.names.property_of(name)
     values = plan.columns[name].values
     others = {plan.names.property_of(other) for other in plan.columns if other != name}
-    if name == plan.request.roles.uuid or values is None:
+    if name == plan.names.roles.uuid or values is None:
         return True
     if target is None or target in others or (len(values.kinds) > 1 and values.kind != "text"):
         return False
@@ -248,7 +250,8 @@ def _adapted(classes: Sequence[JsonObject], request: ImportRequest) -> list[Json
     """Return the classes of an export, adapted to the class name, tenant and renamed properties of an import."""
     if not classes:
         return []
-    class_name, tenant, renamed = request.class_name, request.tenant, request.roles.renamed
+    class_name, tenant = request.class_name, request.tenant
+    renamed = request.roles.resolved(properties_by_name(classes[0]), ()).renamed
     exported = classes[0]["class"]
     found: list[JsonObject] = []
     for item in [classes[0], *(other for other in classes[1:] if other["class"] != class_name)]:

@@ -8,11 +8,12 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 from uuid import UUID
 
 from weaviate._core.arguments import compound_key, get_valid_uuid
-from weaviate._core.definitions import data_type_of, omit
+from weaviate._core.definitions import ABOUT, data_type_of, omit
 from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
 from weaviate.files.import_report import FileError
-from weaviate.files.plan.content_uuids import ContentUuids, NumberSpellings
+from weaviate.files.plan.content_uuids import ContentUuids, NumberSpellings, listed_in_other_spelling
 from weaviate.files.plan.import_plan import ASSIGNED
+from weaviate.files.rows import SAVED_ID
 from weaviate.files.values.cell_formats import ShownCell, check_key_digits
 from weaviate.files.values.conversions import DATABASE_NULL, NULLS, TEXT_TYPES
 
@@ -96,7 +97,7 @@ class RowUuids:
         if self.compound:
             return self._compound_uuid(self.compound, part, position, values)
         if self._uses_content:
-            return self._content_uuid(part, position, values)
+            return self._content_uuid(part, position, values, assigned)
         if self.spellings and assigned == key and (key or not self.needs_key):
             given_key = part.rows[position].get(self._plan.names.uuid or "")
             self._add_older(position, key, self.spellings.uuids_of(given_key))
@@ -127,8 +128,7 @@ class RowUuids:
 
     def _uuid_of_values(self, values: JsonObject) -> str:
         """Derive a uuid from a row's properties. As in content uuids, `columns` must spell them as the row does."""
-        names = self._plan.names
-        left_out = [self._plan.request.in_python[name] for name in self._plan.columns if names.is_property_listed(name)]
+        left_out = [self._plan.names.property_of(name) or name for name in listed_in_other_spelling(self._plan)]
         return self._content.uuid(omit(values, *left_out))
 
     def for_blank_key(self, position: int) -> str:
@@ -150,11 +150,18 @@ class RowUuids:
             self._add_older(position, uuid, self.spellings.uuids_of(key.text(values)))
         return uuid
 
-    def _content_uuid(self, part: Part, position: int, values: JsonObject) -> str:
+    def _content_uuid(self, part: Part, position: int, values: JsonObject, assigned: str | None) -> str | None:
         row = part.rows[position]
         is_converted = self._may_have_converted()
         content = self._content.content(row, values, is_converted=is_converted)
         uuid = self._content.uuid(content)
+        if saved := row.get(f"{ABOUT}.{SAVED_ID}"):
+            if uuid != saved:
+                raise ValueError(
+                    "the source spells this row in another way, so the edited row would get another content uuid: "
+                    "correct the source and import it again, or import only this row without --uuid, which keeps its id"
+                )
+            return assigned
         if self.spellings:
             names = self.spellings.other_names
             candidates = self._other_spellings(content, names)
@@ -302,7 +309,8 @@ def _find_part(plan: ImportPlan, name: str) -> _KeyPart:
     targets = plan.property_targets()
     stored_name = plan.names.property_of(name) or name
     column = name if name in targets else next((each for each in targets if targets[each].name == stored_name), None)
-    if column is not None:
+    column = column or plan.names.finder.find(name)
+    if column in targets:
         return _KeyPart(targets[column].name or name, column, _PARSERS.get(targets[column].data_type))
     if plan.layout.names and plan.targets:
         raise FileError(f"uuid names {name!r}, but each part of a key must be a stored column: {', '.join(targets)}")

@@ -18,6 +18,9 @@ if TYPE_CHECKING:
     from weaviate.files.plan.import_plan import ImportPlan
     from weaviate.files.rows import Header
 
+_NAMES_IN_A_HEADER = 10
+"""A line is a header if at most one in this many of its cells is no valid name. Few texts don't show that."""
+
 
 def check_plan(plan: ImportPlan) -> None:
     """Raise `FileError` for unusable names of columns, and for a file whose layout or formats are in doubt.
@@ -72,7 +75,9 @@ def _check_names(plan: ImportPlan, header: Header, properties: Mapping[str, str 
         check_names(properties, is_table=True)
     except FileError as error:
         note = error.note
-        if plan.request.roles.selected or note.option == "columns":
+        invalid = list(properties.values()).count(None)
+        has_mostly_names = 0 < invalid * _NAMES_IN_A_HEADER <= len(properties)
+        if plan.request.roles.selected or note.option == "columns" or has_mostly_names:
             raise
         text = f"if the file has no header, name all its columns with columns= (--columns). Otherwise, {note.text}"
         raise FileError(text, note.option, note.value) from None

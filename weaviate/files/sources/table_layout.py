@@ -16,7 +16,7 @@ from weaviate._core.uuids import is_uuid
 from weaviate.files.import_report import FileError, Note
 from weaviate.files.rows import Header, Line
 from weaviate.files.values.cell_formats import looks_like_value, read_float, split_amount
-from weaviate.files.values.column_names import is_unnamed, listed_names, name_key, spelling_key
+from weaviate.files.values.column_names import ColumnFinder, is_unnamed, listed_names, name_key, spelling_key
 from weaviate.files.values.conversions import NO_VALUES, NULLS
 
 if TYPE_CHECKING:
@@ -188,15 +188,17 @@ def selects_from(header: Header, listed: Sequence[object], renamed: Mapping[str,
     can have.
     """
     columns = listed_names(listed, header.names, renamed)
-    names = set(map(name_key, header.names))
-    unknown = [name for name in columns if name_key(name) not in names]
+    finder = ColumnFinder(header.names)
+    new_names = [new for old, new in renamed.items() if new and finder.matches(old)]
+    finder = ColumnFinder([*header.names, *new_names])
+    unknown = [name for name in columns if not finder.matches(name)]
     if not unknown:
         return len(header.names) > 1
     width = _used_width(["" if is_unnamed(name) else name for name in header.names])
     if len(columns) in range(width, len(header.names) + 1):
         return False
     hint = did_you_mean(unknown[0], header.names)
-    needs_header = not set(map(name_key, renamed)) <= set(map(name_key, columns))
+    needs_header = not all(map(ColumnFinder(columns).matches, renamed))
     names_some_columns = len(unknown) < len(columns)
     looks_like_typo = hint and len(columns) < width
     if names_some_columns or looks_like_typo or needs_header:

@@ -291,12 +291,12 @@ class DoubtfulRows:
         self._common_marks = marks.IMPLIED_KEY if destination.renumbers else 0
         if plan.definition is None and not may_erase:  # any row may lack something
             self._common_marks |= marks.PARTIAL
-        dropped = {plan.names.property_of(column) for column in plan.request.roles.dropped}
+        dropped = {plan.names.property_of(column) for column in plan.names.roles.dropped}
         known = properties_by_name(definition)
         self._properties = {name for name in known if name not in dropped}
         filled = {column: known[name] for column, name in self.reader.properties.items() if name and name in known}
         self._nested = {column: item for column, item in filled.items() if item.get("nestedProperties")}
-        self._erasable = set(plan.request.roles.dropped)
+        self._erasable = set(plan.names.roles.dropped)
         for column, item in self._nested.items():
             self._erasable |= given_fields(item, plan.layout.cells_of(column))
         # The reader leaves out the hashes of an export, because the server would hash them again.

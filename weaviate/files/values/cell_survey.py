@@ -55,6 +55,16 @@ _CODE_COLUMN = re.compile(
 _VERSION_COLUMN = re.compile(r"(?<!con)version", re.IGNORECASE)
 """Matches the names of columns in which 3.10 is no number, but not Conversions."""
 
+_ID_COLUMN = re.compile(r"(?:(?:^|[\W_])(?i:id)|[a-z]I[dD])$")
+"""Matches the names of columns in which 2.10 is no number, such as paper_id, but not amount_paid."""
+
+_LONG_FRACTION = re.compile(r"\.(?!0+\n)\d\d")
+_DATED_ID = re.compile(r"(?:0[7-9]|1[0-4])(?:0[1-9]|1[0-2])\.\d{4}|(?:1[5-9]|[2-9]\d)(?:0[1-9]|1[0-2])\.\d{5}")
+"""Matches an id of arXiv: a year, a month, and a counter of four digits, or from 2015 on of five."""
+
+_ROUND_AMOUNT = re.compile(r"\d+\.\d\d00")
+"""Matches money as databases write it."""
+
 _SHORTEST_NUMBER = re.compile(r"0|-?[1-9]\d{0,14}|-?(?:0|[1-9]\d{0,8})\.\d{0,5}[1-9]", re.ASCII)
 _UNLIKE_A_LIST = re.compile(r"^[+-]?0,|,0|,\d0$|\.\d{3},")
 _WHOLE_NUMBER = re.compile(r"0|-?[1-9]\d{0,14}", re.ASCII)
@@ -126,6 +136,8 @@ class CellSurvey:
         self._stray: Example | None = None  # the cell because of which a column of numbers is a text
         self._short_fractions: set[re.Pattern[str]] = set()
         self._has_fraction = {".": False, ",": False}
+        self._has_only_dated_ids = self.needs_proof
+        self._has_only_amounts = True
         self._has_values = False
         self._has_typed_cells = False
         self._needs_decimal = False
@@ -290,6 +302,9 @@ class CellSurvey:
             self._narrow_sheet(filled)
         texts = list(map(str.strip, filled))
         distinct = set(texts)
+        if self._has_only_dated_ids:
+            self._has_only_dated_ids = all(map(_DATED_ID.fullmatch, distinct))
+            self._has_only_amounts &= all(map(_ROUND_AMOUNT.fullmatch, distinct))
         self._tests = {
             name: test
             for name, test in self._tests.items()
@@ -322,6 +337,8 @@ class CellSurvey:
         """Return True if joined cells may only resemble numbers. A column with both 1.9 and 1.10 has versions."""
         self._short_fractions.update(pattern for pattern in _SHORT_FRACTIONS if pattern.search(text))
         if len(self._short_fractions) == len(_SHORT_FRACTIONS):
+            return True
+        if _ID_COLUMN.search(self.name) and _LONG_FRACTION.search(text):
             return True
         return not are_plain and bool(_UNLIKE_A_NUMBER.search(text))
 
@@ -362,7 +379,7 @@ class CellSurvey:
     def data_type(self, decimal: str) -> str:
         """Return the data type that fits all cells, given the decimal mark. A column without values is `text`."""
         mark = "." if self._is_sheet else decimal
-        if not self._has_values:
+        if not self._has_values or (self._has_only_dated_ids and not self._has_only_amounts):
             return "text"
         if self._date_format and "date" in self._tests:  # such as 20240325
             return "date"

@@ -47,6 +47,9 @@ class ColumnSurvey:
     _is_fixed: bool = False
     _has_strings: bool = False
 
+    def mark_as_key(self) -> None:
+        self.is_key = True
+
     def fix_type(self, *, is_known: bool) -> None:
         """Stop the survey if the column has a value and a type, because rows may now be sent with that type."""
         self._is_fixed = is_known and self.first is not None
