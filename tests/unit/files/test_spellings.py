@@ -116,3 +116,9 @@ def test_a_row_that_was_stored_without_its_renaming_keeps_its_content_uuid(parts
 
     assert parts.contents().keys() == uuids
     assert parts.column("cost") == [3.5, 4.25]
+
+
+def test_a_column_that_is_renamed_to_itself_gets_its_own_property(parts):
+    parts.load([{"unit_price": 3.5}], rename={"unit_price": "unit_price"})
+
+    assert [properties for properties, _ in parts.contents().values()] == [{"unit_price": 3.5}]

@@ -106,3 +106,11 @@ def test_a_strict_class_names_all_columns_that_it_lacks(books, caplog, monkeypat
     books.client.batch.import_objects(rows, Book, rename=raised.value.note.value)
 
     assert [properties for properties, _ in books.contents().values()] == [{"title": "Tides"}]
+
+
+def test_a_number_property_takes_cells_that_look_like_ids(books):
+    books.create(rate="number", title="text")
+
+    books.load(books.file("a.csv", "rate,title\n1203.1230,x\n"))
+
+    assert books.column("rate") == [1203.123]
