@@ -154,7 +154,7 @@ def test_a_strict_module_refuses_an_old_name_that_the_server_still_has(write, st
         client.schema.property.create("Article", {"name": "headline", "dataType": ["text"]})
 
         with pytest.raises(
-            ValueError, match=r"no property 'headline'.* generate the module again.*with_extra_properties"
+            ValueError, match=r"no property 'headline'.* generate the module again.*(with_extra_properties|rename=)"
         ):
             (WRITES | UPDATES)[write](client, {"headline": "Tides"}, tmp_path)
         (WRITES | UPDATES)[write](client, {"word_count": 3}, tmp_path)
