@@ -3,8 +3,9 @@
     python -m tests.programs.filters_on_cluster VERSION SEED [--rounds N] [--plain]
 
 Each writer has a class of its own, and moves its objects between folders, so that a restarted node has outdated ones.
-One writer may not read the nodes. Another also patches single objects, which lets a stale replica keep an old value
-under the newest time. No client can see that, so this writer's differences are printed and don't fail the run.
+One writer may not read the nodes. Another also patches single objects. A patch lets a stale replica keep an old value
+under the newest time, and no comparison shows that. So that writer's differences don't fail the run, nor do objects
+that a deletion lists after a patch. Both are printed.
 
 With `--plain`, the clients have `repairs=False`. The run must then find differences.
 """
@@ -18,8 +19,11 @@ import time
 import warnings
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from random import Random
 from uuid import UUID
+
+import httpx
 
 import weaviate
 from tests.programs.ledger_on_cluster import Deployment
@@ -36,9 +40,9 @@ class Writer:
     """Makes drawn calls, each by a drawn node. The objects of a failed call are unknown until they are stored again."""
 
     def __init__(self, cluster, name, seed, *, repairs):
-        self.name, self.random = name, Random(f"{seed} {name}")
+        self.cluster, self.name, self.random = cluster, name, Random(f"{seed} {name}")
         self.ledger, self.unknown = {}, set()
-        self.calls, self.wrong = Counter(), Counter()
+        self.calls, self.wrong, self.merged = Counter(), Counter(), 0
         config = weaviate.Config(repairs=repairs, retry=weaviate.Retry(base=0.1))
         key = weaviate.AuthApiKey(KEYS[name])
         self.clients = [weaviate.Client(url, key, (2, 10), additional_config=config) for url in cluster.urls]
@@ -119,8 +123,24 @@ class Writer:
         """Count the objects that a deletion has wrongly listed or left out, and return their uuids."""
         listed = {item["id"] for item in answer["results"]["objects"] or ()}
         others, missed = (listed - meant) & self.ledger.keys(), meant - listed
-        self.wrong.update({f"objects wrongly {verb}": len(others), f"matches not {verb}": len(missed)})
+        patched = {uuid for uuid in others if self.ledger[uuid]["mark"]}
+        self.merged += len(patched)
+        self.wrong.update({f"objects wrongly {verb}": len(others - patched), f"matches not {verb}": len(missed)})
+        for uuid in others:
+            print(f"{self.name}: {verb} {self.ledger[uuid]} by {answer['match']['where']}. {self.on_replicas(uuid)}")
         return others | missed
+
+    def on_replicas(self, uuid):
+        """Return the folder, mark and time of an object on each replica. Reads of one node repair nothing."""
+        found = []
+        with self.cluster.http() as http:
+            for node, url in enumerate(self.cluster.urls):
+                with suppress(httpx.HTTPError, KeyError, ValueError):
+                    item = http.get(f"{url}/v1/objects/{self.name}/{uuid}?node_name=weaviate-{node}", timeout=2).json()
+                    found.append(
+                        (node, item["properties"]["folder"], item["properties"]["mark"], item["lastUpdateTimeUnix"])
+                    )
+        return found
 
     def compare_stored(self):
         objects = self.clients[0].data_object.iterate(self.name, consistency_level="ALL")
@@ -165,6 +185,7 @@ def main():
             each.result()
             writer.compare_stored()
             print(f"{writer.name}: {dict(writer.calls)}, {len(writer.ledger)} objects. Wrong: {dict(+writer.wrong)}")
+            print(f"  {writer.merged} objects were wrongly reached after a patch")
     sys.exit(any(writer.wrong.total() for writer in writers if writer.name != "Patched"))
 
 

@@ -159,7 +159,7 @@ def test_all_matches_that_a_failed_shard_has_kept_are_failures(of_shard, repeat,
 def batch_with_messages(*answers, replicas=3):
     definition = answer(200, {"class": "A", "replicationConfig": {"factor": replicas}})
     all_nodes = answer(200, {"nodes": [{"status": "HEALTHY", "shards": [{"name": "anna"}]}] * replicas})
-    comparison = [all_nodes, found(), all_nodes] if replicas > 1 else []
+    comparison = [all_nodes, answer(404), found(), all_nodes, definition] if replicas > 1 else []
     preview = found(*({"id": uuid, "status": "DRYRUN"} for uuid in IDS))
     transport = ScriptedTransport([definition, *comparison, preview, *answers])
     connection = connection_over(transport)

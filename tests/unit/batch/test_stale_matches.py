@@ -4,7 +4,7 @@ import pytest
 
 import weaviate
 from tests.support.cluster import CLASS, DELETION, NODES, READY
-from tests.support.stand_ins import URL, disguised
+from tests.support.stand_ins import URL, answer, disguised
 from tests.unit.conditions.faults import BEFORE, DRAFT, ONE, TWO, NodeWithFaults
 
 pytestmark = pytest.mark.usefixtures("clock")
@@ -72,16 +72,32 @@ def test_the_plain_request_deletes_what_matches_only_on_the_stale_replica():
     assert node.objects().keys() == {ONE}
 
 
-def test_a_delete_on_equal_replicas_reads_its_class_once_and_lists_nothing():
+def test_a_delete_on_equal_replicas_lists_nothing():
     node = Node()
     node.client.batch.delete_objects(CLASS, FIRST, dry_run=True)  # it learns the server's limit
     node.asked.clear()
 
     node.client.batch.delete_objects(CLASS, FIRST | {"valueInt": 9})
 
-    comparison = ["GET /nodes/{className}", "BatchDelete", "GET /nodes/{className}"]
-    deletion = ["BatchDelete", READY, "BatchDelete"]
+    comparison = ["GET /nodes/{className}", "HEAD /objects/{className}/{id}", "BatchDelete", "GET /nodes/{className}"]
+    deletion = ["GET /schema/{className}", "BatchDelete", READY, "BatchDelete"]
     assert [asked.kind for asked in node.asked] == ["GET /schema/{className}", *comparison, *deletion]
+
+
+def test_a_delete_waits_for_a_replica_that_is_listed_but_does_not_answer_yet():
+    node = Node()
+
+    def outage(asked):
+        checks = [each for each in node.asked if each.kind.startswith("HEAD")]
+        if len(checks) > 2 or asked.level != "ALL":
+            return None
+        return answer(500) if asked in checks else pytest.fail("a comparison would leave that replica out")
+
+    node.outage = outage
+
+    node.client.batch.delete_objects(CLASS, DRAFTS)
+
+    assert node.objects() == BEFORE
 
 
 def test_a_class_without_replicas_is_read_once_and_not_compared():
