@@ -108,7 +108,11 @@ class Run:
 
 
 def batch_with_retries(run, url):
-    with weaviate.Client(url) as client, run.adding_properties(), client.batch(**run.settings) as batch:
+    with (
+        weaviate.Client(url) as client,
+        run.adding_properties(),
+        client.batch(**run.settings, raise_on_error=False) as batch,
+    ):
         for uuid, values, vector in run.rows():
             batch.add_data_object(values, run.name, uuid, vector)
     run.report(batch.failed_objects)
@@ -117,7 +121,7 @@ def batch_with_retries(run, url):
 def asyncio_batch_with_retries(run, url):
     async def write():
         async with weaviate.AsyncClient(url) as client:
-            async with client.batch(**run.settings) as batch:
+            async with client.batch(**run.settings, raise_on_error=False) as batch:
                 for uuid, values, vector in run.rows():
                     await batch.add_data_object(values, run.name, uuid, vector)
             run.report(batch.failed_objects)

@@ -51,7 +51,8 @@ class Notes:
     def write(self, numbers):
         """Return the reason for each number that failed."""
         retries = weaviate.WeaviateErrorRetryConf(3)
-        with self.client.batch(batch_size=10, dynamic=False, num_workers=2, weaviate_error_retries=retries) as batch:
+        settings = {"batch_size": 10, "dynamic": False, "num_workers": 2, "raise_on_error": False}
+        with self.client.batch(**settings, weaviate_error_retries=retries) as batch:
             for n in numbers:
                 vector = {"main": vector_of(n)} if self.tenant else vector_of(n)
                 batch.add_data_object({"text": f"word{n}", "n": n}, NAME, uid(n), vector, tenant=self.tenant)
