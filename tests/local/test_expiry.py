@@ -146,12 +146,17 @@ def test_a_class_without_expiry_takes_one_request_for_each_query(client, caplog)
     assert sum("attempt" in each.getMessage() for each in caplog.records) == 2
 
 
-def test_a_reference_from_a_batch_only_warns_of_a_server_because_an_update_renews_its_object(client, monkeypatch):
+def test_an_accepted_reference_from_a_batch_only_warns_of_a_server_because_an_update_renews_its_object(
+    client, monkeypatch
+):
     memory = create(client, "_lastUpdateTimeUnix", DAY)
     store(client, memory, range(2))
     start = time.time_ns()
 
-    with pytest.warns(ProductionWarning, match="too early"), client.batch as batch:
+    with pytest.raises(ValueError, match="early-expiry"):
+        client.batch.add_reference(uuid_of(0), memory, "answers", uuid_of(0), memory)
+    accepting = client.with_options(accept=["early-expiry"])
+    with pytest.warns(ProductionWarning, match="too early"), accepting.batch as batch:
         batch.add_reference(uuid_of(0), memory, "answers", uuid_of(0), memory)
     monkeypatch.setattr(time, "time_ns", lambda: start + DAY * 10**9 * 3 // 4)
     client.data_object.update({"text": "tide"}, memory, uuid_of(0))

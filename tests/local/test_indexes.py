@@ -102,7 +102,7 @@ def test_an_index_that_is_built_at_once_equals_one_that_grew(tokenization, hashe
     texts = [*WORDS, *long, " ", "“Sea”—tide_moon", "a\x00", "ΟΔΟΣ", "12345678", "123456789"]
 
     def scores(is_searched_first):
-        client, draw = weaviate.Client(":memory:"), random.Random(1)
+        client, draw = weaviate.Client(":memory:").with_options(accept=["blank-text"]), random.Random(1)
         client.schema.create_class({"class": "A", "properties": [prop("t", "text[]", tokenization=tokenization)]})
         queries = [client.query.get("A").with_bm25(text).with_additional(["id", "score"]) for text in texts]
         if is_searched_first:

@@ -428,7 +428,7 @@ def photos(source, **options):
 
 
 def vectors_after_removal(client, uuid, source):
-    client.data_object.update({source: None}, "Photo", uuid)
+    client.with_options(accept=["stale-vector"]).data_object.update({source: None}, "Photo", uuid)
     return client.data_object.get_by_id(uuid, class_name="Photo", with_vector=True)["vectors"]
 
 

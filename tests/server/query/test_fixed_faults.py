@@ -32,7 +32,7 @@ def count_by_a_negation(client):
 
 
 def replace_without_a_vector(client):
-    client.data_object.replace({"title": "tides", "note": "secret"}, "Note", ONE, {"head": OWN})
+    client.data_object.replace({"title": "tides", "note": "secret"}, "Note", ONE, {"head": OWN, "own": []})
 
 
 def update_a_number(client):
