@@ -225,8 +225,8 @@ def _changes_text(write: Write, stored: JsonObject | None, definition: JsonObjec
     for key, new in write.values.items():
         name = property_name_of(key)
         old = values.get(name)
-        is_date = properties.get(name, {}).get("dataType") == ["date"]
-        if isinstance(old, str) and isinstance(new, str) and new != old and not is_date:
+        is_text = properties.get(name, {}).get("dataType") not in (["date"], ["uuid"])
+        if isinstance(old, str) and isinstance(new, str) and new != old and is_text:
             return True
     return False
 

@@ -6,7 +6,13 @@ from tests.support.definitions import ONE, THREE, TWO, prop, stored
 from tests.support.stand_ins import DisguisedLocalMode, answer
 
 VECTOR = [1.0, 2.0]
-POST = [prop("title", "text"), prop("likes", "int"), prop("seen", "date"), prop("authors", "Writer")]
+POST = [
+    prop("title", "text"),
+    prop("likes", "int"),
+    prop("seen", "date"),
+    prop("owner", "uuid"),
+    prop("authors", "Writer"),
+]
 
 
 def link(uuid):
@@ -25,7 +31,7 @@ def client(server):
     client.schema.create_class({"class": "Post", "vectorizer": "none", "properties": POST})
     for uuid in TWO, THREE:
         client.data_object.create({}, "Writer", uuid)
-    values = {"title": "Tides", "likes": 1, "seen": "2026-01-01T00:00:00Z", "authors": [link(TWO)]}
+    values = {"title": "Tides", "likes": 1, "seen": "2026-01-01T00:00:00Z", "owner": TWO, "authors": [link(TWO)]}
     client.data_object.create(values, "Post", ONE, VECTOR)
     return client
 
@@ -78,7 +84,7 @@ def test_an_update_with_a_new_reference_is_one_request(server, client):
     assert authors(client) == [TWO, THREE]
 
 
-@pytest.mark.parametrize("change", [{"likes": 2}, {"seen": "2027-01-01T00:00:00Z"}], ids=str)
+@pytest.mark.parametrize("change", [{"likes": 2}, {"seen": "2027-01-01T00:00:00Z"}, {"owner": THREE}], ids=str)
 def test_a_replacement_keeps_the_own_vector(client, change):
     client.data_object.replace(read(client) | change, "Post", ONE)
 
