@@ -122,9 +122,11 @@ class Usage:
             return
         with self.lock:
             earlier = self._only_caller
-            # A notebook can run each cell as a new task of one thread. A task that has ended waits for no rows.
+            # A notebook can run each cell as a new task of one thread. But a task that has ended may have returned the
+            # builder to a request that still waits for the rows of its tenant or filter.
             is_next_task = earlier is not None and earlier[:2] == caller[:2] and _has_ended(earlier[2])
-            self._only_caller = caller if is_next_task else None
+            has_owner = "tenant" in self._chosen or "where" in self._sent
+            self._only_caller = caller if is_next_task and not has_owner else None
 
     def _is_between_own_calls(self) -> bool:
         self.touch()

@@ -391,6 +391,23 @@ def test_the_cells_of_a_notebook_can_be_tasks(client):
         assert "vector" in runner.run(second_cell(runner.run(first_cell())))[0]["_additional"]
 
 
+def test_a_task_that_has_ended_keeps_its_tenant_for_the_request_that_started_it(client):
+    async def first_page():
+        query = client.query.get("Order", ["owner"]).with_tenant("anna")
+        query.do()
+        return query
+
+    async def other_request(query):
+        query.with_tenant("ben")
+
+    with asyncio.Runner() as runner:
+        query = runner.run(first_page())
+        with pytest.raises(QueryValueError):
+            runner.run(other_request(query))
+
+    assert set(values(query, "owner")) == {"anna"}
+
+
 @pytest.mark.stress
 def test_no_order_of_calls_gives_a_thread_the_rows_of_another(client):
     """The threads take turns. Each answer must have the tenant and the number that its thread has named last."""
