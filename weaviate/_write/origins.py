@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate._core.arguments import DEFAULT_VECTOR, property_name_of, target_of
 from weaviate._core.definitions import (
     UNNAMED,
+    base_type_of,
     dropped_vectors,
     module_of,
     omit,
@@ -21,7 +22,7 @@ from weaviate._core.objects import vector_argument, vectors_of, with_default_vec
 from weaviate._server.catalog import Catalog
 from weaviate._write import marks
 from weaviate._write.write import PATCHES, UNREADABLE, WHOLE, Refusal, Rule, declared
-from weaviate.types import TypedClass, is_list, is_list_or_tuple, is_object
+from weaviate.types import TypedClass, is_list, is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
     from weaviate._server.declared_vectors import Declarations
@@ -220,13 +221,15 @@ def _needs_stored_vectors(target: Target, *, is_original: bool, has_all: bool) -
 
 
 def _changes_text(write: Write, stored: JsonObject | None, definition: JsonObject) -> bool:
-    """Return True if a write changes a stored text, so that a stored vector may not fit it."""
+    """Return True if a write changes or removes a stored text, so that a stored vector may not fit it."""
     properties, values = properties_by_name(definition), section(stored, "properties")
-    for key, new in write.values.items():
-        name = property_name_of(key)
-        old = values.get(name)
-        is_text = properties.get(name, {}).get("dataType") not in (["date"], ["uuid"])
-        if isinstance(old, str) and isinstance(new, str) and new != old and is_text:
+    given = {property_name_of(key): value for key, value in write.values.items()}
+    for name, old in values.items():
+        if not old or name not in properties or base_type_of(properties[name]) not in {"blob", "string", "text"}:
+            continue
+        # A model may have only some of the properties, and still stands for the object that it was read from.
+        new = given.get(name, None if is_mapping(write.given) else old)
+        if (list(new) if is_list_or_tuple(new) else new) != old:
             return True
     return False
 

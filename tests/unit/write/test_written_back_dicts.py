@@ -91,9 +91,9 @@ def test_a_replacement_keeps_the_own_vector(client, change):
     assert (read(client).items() >= change.items(), vector(client)) == (True, VECTOR)
 
 
-@pytest.mark.parametrize("key", ["title", "Title"])
-def test_a_new_text_does_not_get_the_vector_of_the_old_one(client, key):
-    client.data_object.replace({key: "Waves"}, "Post", ONE)
+@pytest.mark.parametrize("values", [{"title": "Waves"}, {"Title": "Waves"}, {"title": None}, {"likes": 2}], ids=str)
+def test_a_new_or_removed_text_does_not_keep_the_vector_of_the_old_one(client, values):
+    client.data_object.replace(values, "Post", ONE)
 
     assert vector(client) is None
 
