@@ -98,11 +98,11 @@ def test_deleting_all_repeats_until_nothing_can_be_deleted():
         )
 
     rounds = results(1, 1, 5), results(2, 0, 4), results(1, 1, 2), results(0, 1, 1)
-    batch, server = batch_with(*rounds)
+    batch, server = batch_with(answer(200, {"class": "A"}), *rounds)
 
     deleted = batch.delete_objects("A", WHERE, all=True)["results"]
 
-    assert [request.method for request in server.requests] == ["DELETE"] * 4
+    assert [request.method for request in server.requests] == ["GET"] + ["DELETE"] * 4
     assert (deleted["matches"], deleted["successful"], deleted["failed"]) == (5, 4, 1)
     assert [item["status"] for item in deleted["objects"]] == ["SUCCESS"] * 4 + ["FAILED"]
 

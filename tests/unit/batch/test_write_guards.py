@@ -43,8 +43,10 @@ def test_an_empty_list_that_would_match_everything_is_refused(notes, write, name
 
 
 def test_an_unknown_key_does_not_hide_an_empty_list(notes):
-    with pytest.raises(QueryValueError, match=r"^where\.operands\[0\]: Not ContainsAny"):
+    with pytest.raises(QueryValueError, match=r"^where\.operands\[0\] has no key 'comment'"):
         notes.delete(negated(IN_EMPTY_LIST | {"comment": "to keep"}))
+
+    assert not notes.requests
 
 
 @each_write

@@ -108,7 +108,9 @@ def test_one_of_several_vectors_is_chosen_by_name(weaviate_local, export):
         ({"reducer": SimpleNamespace(fit_transform=lambda _: [[1, 2, 3]])}, "n_components=2"),
     ],
 )
-def test_wrong_arguments_are_refused(export, options, message):
+def test_wrong_arguments_are_refused(weaviate_local, export, options, message):
+    weaviate_local.schema.create_class({"class": "Article", "vectorizer": "none"})
+
     with pytest.raises((TypeError, ValueError), match=message):
         export([{"title": "Tides"}]).plot(**options)
 
