@@ -257,7 +257,7 @@ def _meant(key: str, section: _Section) -> str:
 
 def _is_lost(key: str, value: object, section: _Section) -> bool:
     """Return True if an unknown key plainly stands for a setting, and the class would differ without the mistake."""
-    if value is None or (isinstance(value, list | dict) and not value):
+    if value is None or ((is_list_or_tuple(value) or is_mapping(value)) and not value):
         return False
     if names := _names_for(key, section):
         places = [(section, names)]

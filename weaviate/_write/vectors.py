@@ -198,7 +198,7 @@ def _refuse_empty_named_vector(target: Target, write: Write) -> Flow[None]:
         if is_own and name in vectors_of((yield from target.stored(write)) or {}):
             raise Refusal(
                 f"an update can't remove {vector_title(name)} of {target.class_name}, because it has a name, so "
-                "searches would still find the object by it. Write the object without it by data_object.replace"
+                "searches would still find the object by it. Pass the empty list to data_object.replace"
             )
 
 

@@ -118,10 +118,11 @@ class Usage:
 
     def touch(self) -> None:
         """Record that the current caller uses the builder. From a second caller on, it counts as shared for good."""
-        if self._only_caller is None or self._only_caller == (caller := _current_caller()):
+        known = self._only_caller
+        if known is None or known == (caller := _current_caller()):
             return
         with self.lock:
-            earlier = self._only_caller
+            earlier = self._only_caller  # another thread may have changed it meanwhile
             # A notebook can run each cell as a new task of one thread. But a task that has ended may have returned the
             # builder to a request that still waits for the rows of its tenant or filter.
             is_next_task = earlier is not None and earlier[:2] == caller[:2] and _has_ended(earlier[2])

@@ -143,7 +143,7 @@ def test_an_update_refuses_to_remove_it_and_replace_does_that(client, name, empt
         client.data_object.update({"n": 2}, name, uid(1), vector=empty)
     assert client.data_object.get_by_id(uid(1), class_name=name)["properties"] == {"n": 1}
 
-    client.data_object.replace({"n": 2}, name, uid(1))
+    client.data_object.replace({"n": 2}, name, uid(1), vector=empty)
     client.data_object.update({"n": 3}, name, uid(1), vector=empty)  # nothing is left to remove
 
     assert rows(client.query.get(name, "n")) == [{"n": 3}]

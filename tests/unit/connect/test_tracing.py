@@ -111,13 +111,12 @@ def test_a_span_counts_its_retries(spans, last):
 
 @pytest.mark.parametrize("api", ["graphql", "search"])
 @pytest.mark.parametrize("is_wrong", [False, True])
-@pytest.mark.filterwarnings("ignore:.*not stored")
 def test_errors_in_an_answer_are_errors_of_its_span(spans, api, is_wrong):
     with weaviate.Client(":memory:", additional_config=weaviate.Config(query_api=api)) as client:
         client.data_object.create({"errors": 1}, "Article")
         spans()
         client.query.get("Article", ["unknown" if is_wrong else "errors"]).do()
-        with client.batch(batch_size=10) as batch:
+        with client.batch(batch_size=10, raise_on_error=False) as batch:
             batch.add_data_object({"errors": "many" if is_wrong else 2}, "Article")
 
     assert [is_error for _, _, is_error in spans()] == [is_wrong, is_wrong]
