@@ -163,7 +163,7 @@ CASES = {
     "a dump with a column uuid": Case(
         imported_rows.SECOND_COPY,
         {"uuid": ONE, "count": 1},
-        "stored again under a new uuid",
+        "may have the uuids of the objects",  # the plan of the import stops before the rule
         containers={"dict"},
         kinds={"import"},
         options=DEFAULT_KEYWORDS,
@@ -220,6 +220,9 @@ CASES = {
         containers=USUAL & TYPED,
         definition=ITEM | {"vectorConfig": ITEM["vectorConfig"] | {"body": computed_from("note", "count")}},
         version="1.39.0",
+    ),
+    "an empty list for a named vector": Case(
+        vectors.EMPTY_NAMED_VECTOR, {"count": 1}, "can't remove the vector own", vector={"own": []}, kinds={"patch"}
     ),
     "None for the text of an Embed": Case(
         vectors.KEPT_EMBEDDING,
