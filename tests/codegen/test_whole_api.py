@@ -390,9 +390,9 @@ def test_another_client_does_not_know_the_fields_and_names_the_command(newer, qu
             other.with_additional("chance")
         with pytest.raises(QueryValueError, match="weaviate-codegen all"):
             other.with_generate("{title}", provider="acme")
-        with pytest.warns(UserWarning, match="probes.*weaviate-codegen all"):
+        with pytest.raises(QueryValueError, match="probes.*weaviate-codegen all"):
             other.with_near_vector(NEAR)
-        for each in (query.with_near_vector(NEAR), other, query):
+        for each in (query.with_near_vector(NEAR), other.with_near_vector(NEAR["vector"]), query):
             each.do()
         assert "weaviate-codegen all" in plain.query.raw(query.build())["errors"][0]["message"]
 
