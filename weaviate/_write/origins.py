@@ -227,8 +227,9 @@ def _changes_text(write: Write, stored: JsonObject | None, definition: JsonObjec
     for name, old in values.items():
         if not old or name not in properties or base_type_of(properties[name]) not in {"blob", "string", "text"}:
             continue
-        # A model may have only some of the properties, and still stands for the object that it was read from.
-        new = given.get(name, None if is_mapping(write.given) else old)
+        new = given.get(name)
+        if new is None and not is_mapping(write.given):  # a model may have been read with only some properties
+            continue
         if (list(new) if is_list_or_tuple(new) else new) != old:
             return True
     return False

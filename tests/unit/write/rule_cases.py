@@ -130,7 +130,7 @@ CASES = {
     ),
     "a replacement that changes no text": Case(
         origins.REPLACED_VECTORS,
-        {"count": 1},
+        {"title": "tides", "note": "salary", "count": 1},
         is_right=has_own_vector,
         containers={"dict", "dict for a typed class", "model"},
         kinds={"replace"},
