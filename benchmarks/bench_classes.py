@@ -22,7 +22,7 @@ import sys
 from types import SimpleNamespace
 
 sys.path.insert(0, FOLDER)
-connection = SimpleNamespace(server_version="1.39.0")
+connection = SimpleNamespace(server_version="1.41.3")
 """
 _TYPED = """
 from library import Class0

@@ -2,7 +2,7 @@
 
 Unlike times, counts don't depend on the machine's load, so they show a change of 1%. They do depend on the versions of
 Python, the dependencies and the server, so compare only the figures of one run. Work inside C functions is not counted.
-Needs the binary of a server of 1.39, as the tests do. `counts_client.py` has the works.
+Needs the binary of the newest server, as the tests do. `counts_client.py` has the works.
 
     python -m benchmarks.bench_counts [COMMIT] --max-growth 1 --explain "a sorted page"
 """
@@ -36,7 +36,7 @@ def report(ours: dict[str, Counts], theirs: dict[str, Counts], commit: str) -> N
         for name, counts in ours.items()
     ]
     header = ["work", "calls", commit, "change", "instructions", commit, "change"]
-    print_table(header, rows, "Weaviate 1.39 on loopback, counts of one query")
+    print_table(header, rows, f"Weaviate {servers.NEWEST} on loopback, counts of one query")
 
 
 def _cells(ours: int, theirs: int) -> list[str]:
@@ -62,7 +62,7 @@ def main() -> None:
     parser.add_argument("--explain", choices=WORKS, help="list the instructions of this work for each file")
     options = parser.parse_args()
 
-    with tempfile.TemporaryDirectory() as folder, servers.temporary("1.39") as server:
+    with tempfile.TemporaryDirectory() as folder, servers.temporary(servers.NEWEST) as server:
         with weaviate.Client(server.url) as client:
             store_offers(client)
         ours = count_works(ROOT, server.url)

@@ -1,6 +1,6 @@
 """Searches, batches, exports and deletes on a distant server with TLS, next to weaviate-client 4.
 
-Needs the binary of a server of 1.39, as the tests do. `server_client.py` has the works.
+Needs the binary of the newest server, as the tests do. `server_client.py` has the works.
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 
 The provider is a stand-in that waits in each call, and the server is `stub_server.c`. Each import has a process of its
 own, and runs once. For the memory, the provider does not wait. The imports to the distant server run several times.
-That server is a real one behind a relay, so it needs the binary of 1.39, as the tests do.
+That server is a real one behind a relay, so it needs the binary of the newest server.
 
     python -m benchmarks.bench_embed --rows 200 --distant 500 --rounds 1 --streamed 1000 5000
 """
@@ -74,7 +74,7 @@ def main() -> None:
     with stub_server() as url:
         print_times(url, options.rows)
         print_memory(url, options.streamed)
-    with servers.temporary("1.39") as server, weaviate.Client(server.url) as client:
+    with servers.temporary(servers.NEWEST) as server, weaviate.Client(server.url) as client:
         client.schema.create_class({"class": "Article", **WITHOUT_SLOW_INDEXES})
         print_distant(server.url, options.distant, options.rounds)
 

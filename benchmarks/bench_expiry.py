@@ -2,7 +2,7 @@
 
 Needs the binary of a server, as the tests do. The server deletes nothing meanwhile, and each object has its own date.
 
-    python -m benchmarks.bench_expiry --version 1.39 --size 30000 --expired 0,300,15000
+    python -m benchmarks.bench_expiry --version 1.37 --size 30000 --expired 0,300,15000
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Read a class of 100,000 objects with vectors from a real server, next to the iterator of weaviate-client 4.
 
-Needs the binary of a server of 1.39, as the tests do. Each run is a process of its own.
+Needs the binary of the newest server, as the tests do. Each run is a process of its own.
 """
 
 from __future__ import annotations
@@ -39,9 +39,9 @@ with weaviate.connect_to_local(port={port}, grpc_port={grpc_port}, skip_init_che
 
 def main() -> None:
     """Start a server, fill it, and print a row for each way to read it."""
-    release = servers.release_for("1.39")
+    release = servers.release_for(servers.NEWEST)
     if release is None:
-        sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
+        sys.exit(f"there is no binary of Weaviate {servers.NEWEST}: scripts/servers downloads it")
     (grpc_port,) = free_ports(1)
     with tempfile.TemporaryDirectory() as folder, ExitStack() as running:
         database = EmbeddedDB(replace(servers.options(release, Path(folder)), grpc_port=grpc_port))

@@ -2,7 +2,7 @@
 
     python -m benchmarks.bench_features [COMMIT] [--only PATTERN] [--rounds N] [--large N]
 
-Needs the binary of a server of 1.39, as the tests do. `features_client.py` has the works. Each runs with dicts, with
+Needs the binary of the newest server, as the tests do. `features_client.py` has the works. Each runs with dicts, with
 typed classes, and with typed classes in asyncio. All clients take turns, as in `bench_server.py`.
 
 The number in a work's name is that of its objects, results, tenants or classes. For a single object, it is the length
@@ -250,8 +250,8 @@ def filled_servers(large: int) -> Generator[tuple[Servers, list[str]]]:
     """Start both servers. Yield clients of them, and the addresses that `features_client.py` takes."""
     grpc_port = str(*free_ports(1))
     with (
-        servers.temporary("1.39", {"GRPC_PORT": grpc_port}) as first,
-        servers.temporary("1.39", {"DISABLE_GRAPHQL": "true"}) as second,
+        servers.temporary(servers.NEWEST, {"GRPC_PORT": grpc_port}) as first,
+        servers.temporary(servers.NEWEST, {"DISABLE_GRAPHQL": "true"}) as second,
         weaviate.Client(first.url) as first_client,
         weaviate.Client(second.url) as second_client,
     ):
@@ -295,7 +295,7 @@ def main() -> None:
     header = ["", "way", "wall / CPU", f"divided by {options.commit}", "by version 4", "requests / before"]
     with filled_servers(options.large) as (both, addresses), all_workers(addresses, options.commit) as workers:
         rows = [row for feature in chosen for row in compare(feature, both, workers)]
-    print_table(header, rows, "Weaviate 1.39 on loopback, medians in milliseconds")
+    print_table(header, rows, f"Weaviate {servers.NEWEST} on loopback, medians in milliseconds")
 
 
 if __name__ == "__main__":

@@ -1,6 +1,6 @@
 """Large imports next to an earlier release: `python -m benchmarks.bench_files [COMMIT] [--rows N...]`.
 
-Needs the binary of a server of 1.39, as the tests do. The rows have texts, numbers, a boolean and a date. They go into
+Needs the binary of the newest server, as the tests do. The rows have texts, numbers, a boolean and a date. They go into
 a class that has these types, and into a new class. Each import runs in a new process, and the releases take turns.
 Only the client is measured: its CPU time during the import, and the peak of its memory. That peak includes the dicts or
 the dataframe, so the table also has how much the import adds to the peak. `--sources` chooses the sources.
@@ -161,7 +161,7 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=3, help="the number of imports for each figure")
     options = parser.parse_args()
     rows: list[list[str]] = []
-    with tempfile.TemporaryDirectory() as temporary, servers.temporary("1.39") as server:
+    with tempfile.TemporaryDirectory() as temporary, servers.temporary(servers.NEWEST) as server:
         roots = [ROOT, write_sources(Path(temporary), options.commit)]
         for root, package in product(roots, ("weaviate", "generated")):
             compileall.compile_dir(root / package, quiet=1)  # or the release without bytecode would seem slower
@@ -169,7 +169,11 @@ def main() -> None:
             source = source_in(Path(temporary), kind, count)
             rows += [compare(server.url, roots, source, options.rounds, is_typed=each) for each in (True, False)]
     header = ["", "CPU seconds", options.commit, "ratio", "MB", options.commit, "added MB", options.commit]
-    print_table(header, rows, f"The client's costs with Weaviate 1.39 on loopback, medians of {options.rounds} rounds")
+    print_table(
+        header,
+        rows,
+        f"The client's costs with Weaviate {servers.NEWEST} on loopback, medians of {options.rounds} rounds",
+    )
 
 
 if __name__ == "__main__":

@@ -3,7 +3,7 @@
 Needs the binary of a server, as the tests do. One class grows from one size to the next. Its objects are small, and
 have no vectors. The plain request is the same call with `repairs=False` and a filter dict, so its answer may be wrong.
 
-    python -m benchmarks.bench_filters --version 1.39 --sizes 24000,240000 "dry run|count"
+    python -m benchmarks.bench_filters --version 1.37 --sizes 24000,240000 "dry run|count"
 """
 
 from __future__ import annotations
@@ -167,7 +167,7 @@ def main() -> None:
     """Print a table for each size."""
     parser = argparse.ArgumentParser(description="Measure what right filters and deletes cost.")
     parser.add_argument("pattern", nargs="?", default="", help="a regular expression for the names of the rows")
-    parser.add_argument("--version", default="1.39", help="the server's version")
+    parser.add_argument("--version", default=servers.NEWEST, help="the server's version")
     parser.add_argument("--sizes", default="24000", help="numbers of objects, separated by commas")
     options = parser.parse_args()
     release = servers.release_for(options.version)

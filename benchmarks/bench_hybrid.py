@@ -28,7 +28,7 @@ WORDS_IN_A_TICKET = 150
 def main() -> None:
     """Print the table."""
     parser = argparse.ArgumentParser(description="Measure a page of a hybrid search at several depths.")
-    parser.add_argument("--version", default="1.39", help="the server's version")
+    parser.add_argument("--version", default=servers.NEWEST, help="the server's version")
     parser.add_argument("--objects", type=int, default=20_000)
     parser.add_argument("--rounds", type=int, default=15)
     parser.add_argument("--depths", default=",".join(map(str, DEPTHS)), help="some of 100,1000,10000")

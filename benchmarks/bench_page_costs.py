@@ -1,6 +1,6 @@
 """What right pages, facets, grouped tasks and geo filters cost, next to the plain request in the same run.
 
-Needs the binary of a server of 1.39, as the tests do. The classes grow from one size to the next. A stand-in embeds
+Needs the binary of the newest server, as the tests do. The classes grow from one size to the next. A stand-in embeds
 texts and answers prompts at once, so add the time of your own model for each embedding.
 
     python -m benchmarks.bench_page_costs --sizes 24000,240000 "keyword|Like"
@@ -127,9 +127,9 @@ def main() -> None:
     parser.add_argument("--sizes", default="24000,240000", help="numbers of objects, separated by commas")
     parser.add_argument("--rounds", type=int, default=9, help="how often each query is timed")
     options = parser.parse_args()
-    release = servers.release_for("1.39")
+    release = servers.release_for(servers.NEWEST)
     if release is None:
-        sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
+        sys.exit(f"there is no binary of Weaviate {servers.NEWEST}: scripts/servers downloads it")
     queries = {name: query for name, query in QUERIES.items() if re.search(options.pattern, name)}
     model_calls: list[str] = []
     with tempfile.TemporaryDirectory() as folder, ExitStack() as running:

@@ -1,7 +1,7 @@
 """The pages of a list in a web application, on loopback and 20 ms from the server, next to weaviate-client 4.
 
 Each run reads the next of a query's first ten pages. The rows of those pages are also compared with plain Python. Needs
-the binary of a server of 1.39, as the tests do. `server_client.py` has the works.
+the binary of the newest server, as the tests do. `server_client.py` has the works.
 
     python -m benchmarks.bench_pages "filtered|references"
 """
@@ -57,9 +57,9 @@ QUERIES = (
 
 def main(pattern: str = "") -> None:
     """Print a table for each distance, with the works whose names match a pattern."""
-    release = servers.release_for("1.39")
+    release = servers.release_for(servers.NEWEST)
     if release is None:
-        sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
+        sys.exit(f"there is no binary of Weaviate {servers.NEWEST}: scripts/servers downloads it")
     queries = [query for query in QUERIES if re.search(pattern, query.name)]
     table = Table(f"pages of {OFFERS:,} objects", ("ours", "v4"), (), sorts=True)
     with server(release, table) as (client, near):

@@ -21,7 +21,7 @@ import random
 from types import SimpleNamespace
 from weaviate.gql.get import GetBuilder
 
-connection = SimpleNamespace(server_version="1.39.0")
+connection = SimpleNamespace(server_version="1.41.3")
 random.seed(1)
 vector = [random.random() for _ in range(1536)]
 where = {"operator": "And", "operands": [

@@ -1,6 +1,6 @@
 """Everyday calls on a real server, next to an earlier release: `python -m benchmarks.bench_release [COMMIT]`.
 
-Needs the binary of a server of 1.39, as the tests do. The two releases take turns, as in `bench_server.py`.
+Needs the binary of the newest server, as the tests do. The two releases take turns, as in `bench_server.py`.
 The vectorizer is a stand-in on loopback that answers at once.
 `--only dicts` runs only the works whose names match, and `--rounds` replaces their numbers of rounds.
 """
@@ -218,7 +218,7 @@ def main() -> None:
 def compare(works: list[Work], commit: str) -> None:
     """Measure the works with both releases, and print the table."""
     with tempfile.TemporaryDirectory() as temporary, serving_provider(embed) as provider, ExitStack() as running:
-        server = running.enter_context(servers.temporary("1.39", {"ENABLE_MODULES": VECTORIZER}))
+        server = running.enter_context(servers.temporary(servers.NEWEST, {"ENABLE_MODULES": VECTORIZER}))
         folder = Path(temporary)
         write_classes(folder)
         client = running.enter_context(weaviate.Client(server.url))
@@ -240,7 +240,7 @@ def compare(works: list[Work], commit: str) -> None:
             worker = Worker([sys.executable, "-c", PROGRAM, server.url, root, root / "generated", folder])
             workers[name] = running.enter_context(worker)
         rows = [row for work in works for row in measure(work, workers, client)]
-    print_table(HEADER, rows, "Weaviate 1.39 on loopback, medians in milliseconds")
+    print_table(HEADER, rows, f"Weaviate {servers.NEWEST} on loopback, medians in milliseconds")
 
 
 if __name__ == "__main__":

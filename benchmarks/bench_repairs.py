@@ -3,7 +3,7 @@
 Needs Linux, and the binary of a server, as the tests do. The classes grow from one size to the next. Their objects are
 small, and have neither vectors nor missing values. Every answer is compared with plain Python.
 
-    python -m benchmarks.bench_repairs --version 1.39 --sizes 3000,30000 "newest|iterate"
+    python -m benchmarks.bench_repairs --version 1.37 --sizes 3000,30000 "newest|iterate"
 """
 
 from __future__ import annotations

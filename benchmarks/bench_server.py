@@ -1,7 +1,7 @@
 """Searches and imports on a real server: next to weaviate-client 4, and with GraphQL next to version 3.
 
-Needs the binary of a server of 1.39, as the tests do. `server_client.py` has the works. Each client is a process of its
-own, and works of all clients alternate. `python -m benchmarks.bench_server "loopback.*10 rows"` runs only the works
+Needs the binary of the newest server, as the tests do. `server_client.py` has the works. Each client is a process of
+its own, and works of all clients alternate. `python -m benchmarks.bench_server "loopback.*10 rows"` runs only the works
 where a regular expression matches the title of the table followed by the name.
 
 Where the client's time goes, for whoever wants to reduce it:
@@ -141,9 +141,9 @@ def print_tables(tables: Sequence[Table], pattern: str = "") -> None:
 
 def measure_table(table: Table) -> tuple[str, list[list[str]]]:
     """Measure the works of a table on a server of their own, and return the title and the rows."""
-    release = servers.release_for("1.39")
+    release = servers.release_for(servers.NEWEST)
     if release is None:
-        sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
+        sys.exit(f"there is no binary of Weaviate {servers.NEWEST}: scripts/servers downloads it")
     with server(release, table) as (client, address), workers(table.clients, address) as clients:
         rows = [row for work in table.works for row in measure(work, clients, client)]
     return f"Weaviate {release} {table.title}, medians in milliseconds", rows

@@ -1,7 +1,7 @@
 """Sorted pages of a growing class, with and without a range index, next to the plain request and weaviate-client 4.
 
 Each run reads the next of a query's first ten pages. No value is missing, so all clients must return the same rows as
-plain Python. Needs the binary of a server of 1.39, as the tests do. `server_client.py` has the works.
+plain Python. Needs the binary of the newest server, as the tests do. `server_client.py` has the works.
 
     python -m benchmarks.bench_sorts --sizes 1000,3000
 """
@@ -54,9 +54,9 @@ def main() -> None:
     parser = argparse.ArgumentParser(description="Measure sorted pages in classes of several sizes.")
     parser.add_argument("--sizes", default="30000,300000", help="numbers of objects, separated by commas")
     sizes = sorted(int(size) for size in parser.parse_args().sizes.split(","))
-    release = servers.release_for("1.39")
+    release = servers.release_for(servers.NEWEST)
     if release is None:
-        sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
+        sys.exit(f"there is no binary of Weaviate {servers.NEWEST}: scripts/servers downloads it")
     with server(release, TABLE) as (client, address), workers(TABLE.clients, address) as clients:
         client.schema.create_class({"class": "Offer", "properties": PROPERTIES})
         for stored, size in zip([0, *sizes], sizes, strict=False):

@@ -30,7 +30,7 @@ CHEAP_INDEX = {"efConstruction": 16, "maxConnections": 8}
 def main() -> None:
     """Print a table for each number of documents."""
     parser = argparse.ArgumentParser(description="Measure the filters of the stores for frameworks.")
-    parser.add_argument("--version", default="1.39", help="the server's version")
+    parser.add_argument("--version", default=servers.NEWEST, help="the server's version")
     parser.add_argument("--documents", default="20000,200000")
     parser.add_argument("--frameworks", default=",".join(FRAMEWORKS))
     parser.add_argument("--rounds", type=int, default=9)

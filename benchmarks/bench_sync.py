@@ -1,7 +1,7 @@
 """A sync in one call, with `embed=` and `delete_missing`, next to a hand-written diff.
 
 Before each run, the source changes 1% of its texts, and loses one document. The server is a real one with an hnsw
-index, so the benchmark needs the binary of 1.39, as the tests do. The model is a stand-in that takes almost no time.
+index, so the benchmark needs the binary of the newest server. The model is a stand-in that takes almost no time.
 Each run has a process of its own.
 
     python -m benchmarks.bench_sync --sizes 5000 --rounds 1
@@ -118,7 +118,7 @@ def main() -> None:
         Path(folder, "schema.json").write_text(json.dumps(CHUNK))
         codegen(["classes", f"--schema={folder}/schema.json", f"--out={folder}/sync_library.py"])
         for size in options.sizes:
-            with servers.temporary("1.39") as server:
+            with servers.temporary(servers.NEWEST) as server:
                 print_costs(folder, server.url, size, options.rounds)
 
 

@@ -1,6 +1,6 @@
 """The client's CPU time for importing the same rows as dicts, dataframes, Arrow tables and a Parquet file.
 
-Needs the binary of a server of 1.39, as the tests do. All forms are imported in turn, by messages and by the REST API.
+Needs the binary of the newest server, as the tests do. All forms are imported in turn, by messages and by the REST API.
 """
 
 from __future__ import annotations
@@ -26,9 +26,9 @@ ROWS, DIMENSIONS, ROUNDS = 5000, 768, 5
 
 def main() -> None:
     """Start a server, and print a row for each form."""
-    release = servers.release_for("1.39")
+    release = servers.release_for(servers.NEWEST)
     if release is None:
-        sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
+        sys.exit(f"there is no binary of Weaviate {servers.NEWEST}: scripts/servers downloads it")
     with tempfile.TemporaryDirectory() as folder:
         forms = make_forms(Path(folder) / "rows.parquet")
         database = EmbeddedDB(servers.options(release, Path(folder) / "server"))

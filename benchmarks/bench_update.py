@@ -1,6 +1,6 @@
 """Change one property of 100,000 objects on a real server, next to a loop of `update` of weaviate-client 4.
 
-Needs the binary of a server of 1.39, as the tests do. Each run is a process of its own. Version 4 is given the uuids;
+Needs the binary of the newest server, as the tests do. Each run is a process of its own. Version 4 is given the uuids;
 `update_objects` has to find them by a filter, which its change makes them leave.
 
 To save time, the loop changes a tenth as many objects, in the same class. The ratio compares the time for one object.
@@ -48,9 +48,9 @@ subprocess.run(["ps", "-o", "rss=", "-p", str(os.getpid())], check=True)
 
 def main() -> None:
     """Start a server, and print a row for each client. A tenth of the objects shows whether memory grows."""
-    release = servers.release_for("1.39")
+    release = servers.release_for(servers.NEWEST)
     if release is None:
-        sys.exit("there is no binary of Weaviate 1.39: scripts/servers downloads it")
+        sys.exit(f"there is no binary of Weaviate {servers.NEWEST}: scripts/servers downloads it")
     tenth = OBJECTS // 10
     runs = [  # with the number of objects to update, and the size of a new class for them
         ("update_objects", Path(sys.executable), BY_FILTER, tenth, tenth),
