@@ -22,6 +22,7 @@ from weaviate._core.objects import vector_fields, vectors_of
 from weaviate._server.catalog import FIRST_WITH_ALIASES, Catalog, look_up_class, resolve, when_loaded
 from weaviate._server.embed import Embed, call_model, joined_text, text_names
 from weaviate._server.objects import get_object
+from weaviate.exceptions import WriteRefusedError
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
@@ -72,7 +73,7 @@ class DeclaredVector(NamedTuple):
         return vectors
 
     def remove(self, patch: JsonObject, level: str | None) -> Flow[JsonObject]:
-        """Return a patch that leaves no text, and now no vector either. Raises `ValueError` if no patch can do that."""
+        """Return a patch that leaves no text, and now no vector either. Refuse the write if no patch can do that."""
         if self.is_removable:
             return patch | {"vector": []}
         name, tenant = patch["class"], patch.get("tenant")
@@ -80,7 +81,7 @@ class DeclaredVector(NamedTuple):
         stored = yield from when_loaded(name, read)
         if stored is None or self.found_in(vectors_of(stored)) is None:
             return patch
-        raise ValueError(
+        raise WriteRefusedError(
             f"the update leaves no text for {vector_title(self.name)} of {name}, and the server can't remove that "
             "vector in an update. Write the whole object with data_object.replace, and pass any vectors that embed= "
             "does not compute as vector="

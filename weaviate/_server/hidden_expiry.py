@@ -20,7 +20,7 @@ from weaviate._core.objects import date_nanoseconds
 from weaviate._core.server_faults import EARLY_EXPIRY, EXPIRED_OBJECTS
 from weaviate._core.time_to_live import TIMESTAMPS, TimeToLive
 from weaviate._server.catalog import Catalog, find_class
-from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WriteRefusedError
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -172,7 +172,7 @@ def expiry_for(
 
 
 def refuse_early_expiry(connection: BaseConnection, name: str, class_name: object) -> None:
-    """Raise `ValueError` for a batch's cross-reference from a class that expires by its update time. Sends nothing.
+    """Refuse a batch's cross-reference from a class that expires by its update time. Sends nothing.
 
     The class is known from the catalog, or else from `class_name` if that is a typed class.
     """
@@ -186,7 +186,7 @@ def refuse_early_expiry(connection: BaseConnection, name: str, class_name: objec
         return
     has_fault = EARLY_EXPIRY.is_in(connection.apis.release)
     if has_fault and connection.repairs and "early-expiry" not in connection.accepted:
-        raise ValueError(
+        raise WriteRefusedError(
             f"Weaviate {EARLY_EXPIRY.about(name)} If no later write has to renew these objects, use "
             'client.with_options(accept=["early-expiry"]).'
         )

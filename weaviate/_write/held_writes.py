@@ -19,7 +19,8 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import get_vector
 from weaviate._write import marks, rules
-from weaviate._write.write import Refusal, Target, Write
+from weaviate._write.write import Target, Write
+from weaviate.exceptions import WriteRefusedError
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
@@ -72,7 +73,7 @@ def check_or_hold(target: TargetInCall, write: Write) -> Flow[HeldWrite | None]:
     """Run the rules on a write, which they may correct. Return None if it has passed them all."""
     try:
         yield from rules.check(target, write)
-    except Refusal as error:
+    except WriteRefusedError as error:
         return HeldWrite(target.class_name, target.model, target.tenant, write, refusal=str(error))
     except Postponed:
         values = marks.plain(write.values)
@@ -126,7 +127,7 @@ def finish(connection: BaseConnection, group: Sequence[HeldWrite], level: str | 
     for each, write in zip(group, writes, strict=True):
         try:
             yield from rules.check(target, write)
-        except Refusal as error:
+        except WriteRefusedError as error:
             each.refusal = str(error)
     for each, write in zip(group, writes, strict=True):
         each.write = write

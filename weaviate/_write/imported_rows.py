@@ -15,8 +15,9 @@ from weaviate._core.definitions import properties_by_name, reference_targets, se
 from weaviate._core.objects import ObjectContent, differences, vectors_of
 from weaviate._core.uuids import is_blank
 from weaviate._write import marks
-from weaviate._write.write import UNREADABLE, Refusal, Rule, Write
+from weaviate._write.write import UNREADABLE, Rule, Write
 from weaviate.connect.encoding import encode_json
+from weaviate.exceptions import WriteRefusedError
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
@@ -54,9 +55,9 @@ def _stored(target: Target, row: Write) -> Flow[JsonObject]:
     return stored or {}
 
 
-def unreadable(class_name: str, cause: str) -> Refusal:
+def unreadable(class_name: str, cause: str) -> WriteRefusedError:
     """Return the refusal of rows whose stored objects can't be read."""
-    return Refusal(
+    return WriteRefusedError(
         f"rows may replace objects of {class_name} that can't be read ({cause}). To replace them unseen, pass {REPLACE}"
     )
 
@@ -131,7 +132,7 @@ def _refuse_other_record(target: Target, write: Write) -> Flow[None]:
     old = {name: filled[name] for name in names}
     new = {name: row.values[name] for name in names if name in row.values}
     if changed := changed_properties(new, old, definition):
-        raise Refusal(
+        raise WriteRefusedError(
             f"a row has the same {row.key_column} as the stored object {row.uuid}, but another {min(changed)}. "
             'If the rows are other records, add them with uuid="content" (--uuid content). '
             f"If they are newer versions, pass {REPLACE}"
@@ -156,14 +157,14 @@ def _refuse_erasure(target: Target, write: Write) -> Flow[None]:
     lost = sorted(_filled(stored).keys() & row.lacking_properties)
     lost += map(vector_title, sorted(vectors_of(stored).keys() & row.lacking_vectors))
     if lost:
-        raise Refusal(
+        raise WriteRefusedError(
             f"a row would erase {', '.join(lost)} of the stored object {row.uuid}. To change only the values that "
             f"the rows have, use {_UPDATE}. To replace whole objects, pass {REPLACE}"
         )
     known = properties_by_name((yield from target.definition())) if row.lacking_fields else {}
     if lost := sorted(path for item in known.values() for path in _lost_fields(row, item, _filled(stored))):
         # An update is no way out, because the server replaces a nested value as a whole.
-        raise Refusal(
+        raise WriteRefusedError(
             f"a row would erase {', '.join(lost)} of the stored object {row.uuid}. Give a nested object all its "
             f"fields, with None for those to erase. To replace whole objects, pass {REPLACE}"
         )
@@ -176,7 +177,7 @@ def _refuse_copy(target: Target, write: Write) -> Flow[None]:
         own, new = f'uuid="{column}" (--uuid {column})', 'uuid="content" (--uuid content)'
     else:
         own, new = "uuid=lambda item: item.uuid, or use batch.update_objects", "uuid=lambda _: uuid4()"
-    raise Refusal(
+    raise WriteRefusedError(
         f"a row comes from the stored object {write.uuid}, but would be stored again under a new uuid. "
         f"To write it to that object, pass {own}. To store copies, pass {new}"
     )

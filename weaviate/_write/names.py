@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import property_name_of, with_lists
 from weaviate._write import marks
-from weaviate._write.write import ALL, Refusal, Rule
+from weaviate._write.write import ALL, Rule
+from weaviate.exceptions import WriteRefusedError
 
 if TYPE_CHECKING:
     from weaviate._write.write import Target, Write
@@ -20,7 +21,7 @@ def _refuse_two_spellings(target: Target, write: Write) -> Flow[None]:
         name = property_name_of(key)
         other = write.values.get(name)
         if name != key and value is not None and other is not None and with_lists(value) != with_lists(other):
-            raise Refusal(
+            raise WriteRefusedError(
                 f"the fields {key!r} and {name!r} of the row are the property {target.class_name}.{name}: leave one out"
             )
 

@@ -15,8 +15,8 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate._core.definitions import base_type_of, is_generated_description, properties_by_name, with_skipped_dates
 from weaviate._write import marks
 from weaviate._write.classes import create_missing
-from weaviate._write.write import ALL, PATCHES, Refusal, Rule
-from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate._write.write import ALL, PATCHES, Rule
+from weaviate.exceptions import UnexpectedStatusCodeException, WriteRefusedError
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
@@ -91,7 +91,7 @@ def _keep_open_texts(target: Target, write: Write) -> Flow[None]:
         return
     found = yield from target.look_up()
     if not (found.may_exist or target.model or target.kind in PATCHES or target.is_dry):
-        raise Refusal(
+        raise WriteRefusedError(
             f"auto-schema would create {target.class_name} and change the text of {wanted[0]['name']}. "
             "Pass the typed class in place of its name, or create the class first"
         )
@@ -105,7 +105,7 @@ def _keep_open_texts(target: Target, write: Write) -> Flow[None]:
     if definition and not _conflict(wanted, definition) and (yield from _create(target, wanted, definition)):
         definition = (yield from target.look_up()).definition  # another write may have been first
     if reason := definition and _conflict(wanted, definition):
-        raise Refusal(reason)
+        raise WriteRefusedError(reason)
 
 
 def _create(target: Target, wanted: list[JsonObject], definition: JsonObject) -> Flow[bool]:
@@ -118,7 +118,7 @@ def _create(target: Target, wanted: list[JsonObject], definition: JsonObject) ->
     except UnexpectedStatusCodeException as error:
         if error.status_code != 422:
             raise
-        raise Refusal(f"{', '.join(names)} can't be created to keep a text as it is: {error}") from None
+        raise WriteRefusedError(f"{', '.join(names)} can't be created to keep a text as it is: {error}") from None
 
 
 OPEN_TEXTS = Rule("auto-schema", ALL, marks.OPEN_TEXT, _keep_open_texts)

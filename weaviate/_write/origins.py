@@ -21,7 +21,8 @@ from weaviate._core.definitions import (
 from weaviate._core.objects import vector_argument, vectors_of, with_default_vector
 from weaviate._server.catalog import Catalog
 from weaviate._write import marks
-from weaviate._write.write import PATCHES, UNREADABLE, WHOLE, Refusal, Rule, declared
+from weaviate._write.write import PATCHES, UNREADABLE, WHOLE, Rule, declared
+from weaviate.exceptions import WriteRefusedError
 from weaviate.types import TypedClass, is_list, is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
@@ -87,7 +88,7 @@ def _refuse_duplicate(target: Target, write: Write) -> Flow[None]:
         return
     write.original = uuid_of(typed)
     if (yield from target.stored(write)) is not None:
-        raise Refusal(
+        raise WriteRefusedError(
             f"this {type(typed).__name__} comes from the stored object {uuid_of(typed)}, but would be stored again "
             "under a new uuid. To write it to that object, pass uuid=item.uuid, or use batch.update_objects. "
             "To store a copy, pass a random uuid"
@@ -101,7 +102,7 @@ def _refuse_unread_values(target: Target, write: Write) -> Flow[None]:
     is_original = target.kind != "create" and is_written_back(target, write)
     if names := typed._undeclared_names():
         way = "change the object with data_object.update or batch.update_objects" if is_original else "copy a dict"
-        raise Refusal(
+        raise WriteRefusedError(
             f"this {kind} was read with properties that its module lacks, and would be stored without them: "
             f"{', '.join(names)}. Generate the module again, or {way}"
         )
@@ -114,7 +115,7 @@ def _refuse_unread_values(target: Target, write: Write) -> Flow[None]:
     for name in selected_parts(typed):
         names += [f"{name}.{part}" for part in _lost_parts(typed, name, stored.get(name))]
     if names:
-        raise Refusal(
+        raise WriteRefusedError(
             f"this {kind} has only what a query selected, so writing it whole would erase {', '.join(names)}. "
             "Use data_object.update or batch.update_objects"
         )
@@ -125,7 +126,7 @@ def _refuse_unloaded_columns(target: Target, write: Write) -> Flow[None]:
     erased = section((yield from target.stored(write)), "properties").keys() - write.values.keys()
     for column, names in (write.unloaded or {}).items():
         if not erased.isdisjoint(names):
-            raise Refusal(
+            raise WriteRefusedError(
                 f"{type(write.given).__name__}.{column} is not loaded, so this write would erase its stored value. "
                 "Load that column, or use batch.update_objects"
             )
@@ -152,7 +153,7 @@ def _keep_own_vectors(target: Target, write: Write) -> Flow[None]:
     if _needs_stored_vectors(target, is_original=is_original, has_all=vectors.keys() >= {*lacking}):
         stored = yield from target.stored(write)
         if stored is UNREADABLE and is_original and lacking and not vectors:
-            raise Refusal(
+            raise WriteRefusedError(
                 f"this key may not read the vectors of {target.class_name}, so the write could erase them. "
                 "Pass vector=, or vector=[] for none"
             )
@@ -195,7 +196,7 @@ def _learn_of_new_vectors(target: Target, write: Write, vectors: JsonObject) -> 
         return False
     found = yield from target.look_up()
     if found.definition is None and found.may_exist:
-        raise Refusal(
+        raise WriteRefusedError(
             f"the module of {target.class_name} lacks its vector {unknown[0]}, so this write could erase that. "
             f'Generate the module again, or pass vector={{"{unknown[0]}": ...}}, with [] for none'
         )
@@ -272,7 +273,7 @@ def _refuse_partial_lists(target: Target, write: Write) -> Flow[None]:
         stored = yield from target.stored(write)
         lost = _lost_parts(typed, name, section(stored, "properties").get(name))
         if lost or stored is UNREADABLE:
-            raise Refusal(
+            raise WriteRefusedError(
                 f"{target.class_name}.{name} has only what a query selected, so this update would erase "
                 f"{', '.join(lost) or 'the rest'}. Read the object with get_by_id before you change the list"
             )

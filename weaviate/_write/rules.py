@@ -14,7 +14,8 @@ from weaviate._core.objects import ExtraRow
 from weaviate._server.catalog import ClassLookUp
 from weaviate._write import classes, exported_vectors, imported_rows, names, open_texts, origins, values, vectors
 from weaviate._write.marks import ALWAYS, PARTIAL, READ, TYPED, marks_of, marks_of_extra_row
-from weaviate._write.write import Refusal, Target, Write, way_to_accept
+from weaviate._write.write import Target, Write, way_to_accept
+from weaviate.exceptions import WriteRefusedError
 from weaviate.types import TypedClass
 
 if TYPE_CHECKING:
@@ -137,15 +138,15 @@ def marked(
 
 
 def check(target: Target, write: Write) -> Flow[None]:
-    """Run the rules on a write, which they may correct. Raises `Refusal`."""
+    """Run the rules on a write, which they may correct. Raises `WriteRefusedError`."""
     for rule in _rules_for(target.kind, write.marks):
         if rule.name not in target.connection.accepted:
             try:
                 yield from rule.run(target, write)
-            except Refusal as error:
+            except WriteRefusedError as error:
                 if not rule.name:
                     raise
-                raise Refusal(f"{error}. If you mean it, use {way_to_accept(rule.name)}") from None
+                raise WriteRefusedError(f"{error}. If you mean it, use {way_to_accept(rule.name)}") from None
 
 
 def target_of_copy(connection: BaseConnection, definition: JsonObject, source: Target | None = None) -> Target:
@@ -161,6 +162,6 @@ def refused_copies(target: Target, contents: Mapping[str, ObjectContent]) -> Flo
         if write := marked("copy", None, uuid, content.properties, None, None):
             try:
                 yield from check(target, write)
-            except Refusal as error:
+            except WriteRefusedError as error:
                 refused[uuid] = str(error)
     return refused

@@ -20,8 +20,9 @@ from weaviate._core.time_to_live import TimeToLive
 from weaviate._core.tokenization import has_blank_text
 from weaviate._write import marks
 from weaviate._write.origins import is_written_back
-from weaviate._write.write import ALL, PATCHES, Refusal, Rule
+from weaviate._write.write import ALL, PATCHES, Rule
 from weaviate.connect.floats import json_number
+from weaviate.exceptions import WriteRefusedError
 from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
@@ -74,7 +75,7 @@ def _refuse_rounding(target: Target, write: Write) -> Flow[None]:
     for name, value in write.values.items():
         if any(_rounded(value, {}, name)):
             for path, number in _rounded(value, (yield from target.property_of(name)), name):
-                raise Refusal(
+                raise WriteRefusedError(
                     f"{target.class_name}.{path} is {number}, which Weaviate would store as "
                     f"{json_number(float(number))}. Keep an id in a text property, as str(value)"
                 )
@@ -86,7 +87,7 @@ def _refuse_other_fields(target: Target, write: Write) -> Flow[None]:
             continue
         for key, field in value.items():
             if key not in {"latitude", "longitude"} and field is not None:
-                raise Refusal(
+                raise WriteRefusedError(
                     f"{target.class_name}.{name} stores only a latitude and a longitude, and would lose {key!r}. "
                     "Give that a property of its own, or leave it out"
                 )
@@ -109,7 +110,7 @@ def _refuse_false_coordinates(target: Target, write: Write) -> Flow[None]:
         if not (is_object(value) and has_unreadable_coordinates(value)):
             continue
         if (yield from target.property_of(name)).get("dataType") in (None, ["object"]):
-            raise Refusal(
+            raise WriteRefusedError(
                 f"{target.class_name}.{name} has only a latitude and a longitude, and they are not both numbers. "
                 "Weaviate could then neither read nor delete the object. Give numbers, or add a third field"
             )
@@ -121,7 +122,7 @@ def _refuse_false_references(target: Target, write: Write) -> Flow[None]:
             continue
         lost = {field for each in value for field in fields_beside_beacon(each)}
         if lost and (yield from target.property_of(name)).get("dataType") in (None, ["object[]"]):
-            raise Refusal(
+            raise WriteRefusedError(
                 f"Each item of {target.class_name}.{name} has a field 'beacon', so Weaviate would read it as a "
                 f"cross-reference, and lose {min(lost)!r}. Give the field 'beacon' another name"
             )
@@ -140,7 +141,7 @@ def _keep_hashes(target: Target, write: Write) -> Flow[None]:
         if not is_blob_hash(value) or (yield from target.property_of(name)).get("dataType") != ["blobHash"]:
             continue
         if not (target.kind in PATCHES and (yield from _is_stored(target, write, name))):
-            raise Refusal(
+            raise WriteRefusedError(
                 f"{target.class_name}.{name} has a hash in place of its blob, and Weaviate would hash it again. "
                 "Give the blob, or update only the other properties"
             )
@@ -183,11 +184,11 @@ def _keep_out_blanks(target: Target, write: Write) -> Flow[None]:
         write.values = omit(write.values, name)
 
 
-def _blank_text_refusal(target: Target, name: str) -> Refusal:
+def _blank_text_refusal(target: Target, name: str) -> WriteRefusedError:
     harms_filters = BLANK_TEXT_IN_FILTERS.is_in(target.connection.apis.release)
     searches = "filters and keyword searches" if harms_filters else "keyword searches"
     other_way = "" if harms_filters else '. Or create the property with "indexSearchable": false'
-    return Refusal(
+    return WriteRefusedError(
         f"{target.class_name}.{name} has a blank text and the tokenization field, so Weaviate can lose other objects "
         f"from {searches}. Store None instead, and leave blank texts out of lists{other_way}"
     )
@@ -236,7 +237,7 @@ def _refuse_far_dates(target: Target, write: Write) -> Flow[None]:
         if harm is None or (source and (yield from _harm_of_far_dates(source, name)) == harm):
             continue
         if not (yield from _is_stored(target, write, name)):
-            raise Refusal(
+            raise WriteRefusedError(
                 f"{target.class_name}.{name} is {date}. Weaviate compares dates outside the years 1678 to 2261 "
                 f"wrongly, {harm}"
             )

@@ -21,7 +21,8 @@ from weaviate._core.server_faults import DEAD_NAMED_VECTOR
 from weaviate._core.uuids import is_blank
 from weaviate._write import marks
 from weaviate._write.vector_rules import VectorRules, indexed_vectors
-from weaviate._write.write import ALL, PATCHES, UNREADABLE, Refusal, Rule
+from weaviate._write.write import ALL, PATCHES, UNREADABLE, Rule
+from weaviate.exceptions import WriteRefusedError
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -38,13 +39,13 @@ def _refuse_rows(target: Target, write: Write) -> Flow[None]:
         if vector is None or not has_rows(vector):
             continue
         if name == UNNAMED:  # the server would reject the whole request
-            raise Refusal(
+            raise WriteRefusedError(
                 "vector must be a list of numbers, a list of lists was given: pass one row, such as vectors[0]. "
                 'A multi-vector needs its name, as in {"tokens": vectors}'
             )
         settings = vectors_by_name((yield from target.definition())).get(name)
         if settings and not (is_multi_vector(settings) or module_of(settings).startswith(MULTI_VECTORIZERS)):
-            raise Refusal(
+            raise WriteRefusedError(
                 f"{vector_title(name)} of {target.class_name} must be a list of numbers, a list of lists was given: "
                 "pass one row, such as vectors[0]"
             )
@@ -102,7 +103,7 @@ def _refuse_kept_part(target: Target, write: Write) -> Flow[None]:
     for name in rules.removed_parts(body):
         stored = yield from target.stored(write)
         if stored and rules.plan(body, stored, target.connection.apis.release).placeholders.get(name, []) != []:
-            raise Refusal(
+            raise WriteRefusedError(
                 f"Weaviate would remove {target.class_name}.{name} but keep a text in its place in the multimodal "
                 "vector. Write the object without it by data_object.replace, or pass vector="
             )
@@ -121,7 +122,7 @@ def _refuse_kept_text(target: Target, write: Write) -> Flow[None]:
     for name, value in body["properties"].items():
         removes = value is None and (stored is UNREADABLE or texts.get(name))
         if removes and rules.keeps_removed_text(body | {"properties": {name: None}}):
-            raise Refusal(
+            raise WriteRefusedError(
                 f"Weaviate would remove {target.class_name}.{name} but keep it in the vector, so searches would still "
                 f"find the object by it. {(yield from _way_to_remove(target))}, or pass vector="
             )
@@ -135,7 +136,7 @@ def _refuse_emptied_vector(target: Target, write: Write) -> Flow[None]:
     rules, body = patch
     for name in rules.emptied_vectors(body):
         if name in vectors_of((yield from target.stored(write)) or {}):
-            raise Refusal(
+            raise WriteRefusedError(
                 f"Weaviate would delete the vector {name} of {target.class_name} but leave it in the index, where it "
                 f"spoils searches. {(yield from _way_to_remove(target))}"
             )
@@ -145,7 +146,7 @@ def _refuse_emptied_vector(target: Target, write: Write) -> Flow[None]:
     stored = (yield from target.stored(write)) or {}
     outdated = rules.outdated(body["properties"], stored) & vectors_of(stored).keys()
     if kept := outdated & rules.textless_vectors(body, stored, release):
-        raise Refusal(
+        raise WriteRefusedError(
             f"this update leaves {vector_title(min(kept))} of {target.class_name} without a text, but searches would "
             f"still find the object by its old one. {(yield from _way_to_remove(target))}"
         )
@@ -174,7 +175,7 @@ def _refuse_kept_value(target: Target, write: Write) -> Flow[None]:
             continue
         outdated = rules.outdated({name: value}, stored) & rules.left_to_server(body)
         if stored is UNREADABLE or outdated & vectors_of(stored).keys():
-            raise Refusal(
+            raise WriteRefusedError(
                 f"Weaviate would keep the former value of {target.class_name}.{name} in the vector, because it is no "
                 "text. Delete the object and create it again, or pass vector="
             )
@@ -196,7 +197,7 @@ def _refuse_empty_named_vector(target: Target, write: Write) -> Flow[None]:
         name = next(iter(known)) if given == UNNAMED and len(known) == 1 else given
         is_own = name != UNNAMED and name in known and module_of(known[name]) == "none"
         if is_own and name in vectors_of((yield from target.stored(write)) or {}):
-            raise Refusal(
+            raise WriteRefusedError(
                 f"an update can't remove {vector_title(name)} of {target.class_name}, because it has a name, so "
                 "searches would still find the object by it. Pass the empty list to data_object.replace"
             )
@@ -220,7 +221,7 @@ def _refuse_kept_embedding(target: Target, write: Write) -> Flow[None]:
             ways = "batch.import_objects"
             if not sources:
                 ways += ". If the vector is made of another property, give Embed that in place of a function"
-            raise Refusal(
+            raise WriteRefusedError(
                 f"this row leaves {target.class_name}.{source} without a text, but searches would still find the "
                 f"object by its old one. To remove the vector too, replace the object with {ways}"
             )

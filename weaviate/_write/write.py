@@ -52,17 +52,13 @@ _HIDDEN = ClassLookUp(None, may_exist=True)
 _PAGE_SIZE = 500
 
 
-class Refusal(ValueError):
-    """A write would lose or change data. The message has the value, the harm and the way out."""
-
-
 def way_to_accept(name: str) -> str:
     """Return the code that turns a rule off."""
     return f'client.with_options(accept=["{name}"])'
 
 
 def for_shell(message: str) -> str:
-    """Return the message of a `Refusal` with the option of the commands in place of `way_to_accept`."""
+    """Return the message of a `WriteRefusedError` with the option of the commands in place of `way_to_accept`."""
     return re.sub(r'client\.with_options\(accept=\["([a-z-]+)"\]\)', r"--accept \1", message)
 
 
@@ -107,7 +103,7 @@ class Write:
 
 
 class Rule(NamedTuple):
-    """Corrects a write, or raises `Refusal`. It runs for writes of these `kinds` that have one of the `triggers`.
+    """Corrects or refuses a write. It runs for writes of these `kinds` that have one of the `triggers`.
 
     `name` is what `accept` takes, or "" if there is nothing to accept.
     """

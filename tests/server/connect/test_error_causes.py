@@ -7,6 +7,7 @@ from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import (
     BatchError,
     ClassNotFoundError,
+    ObjectNotFoundError,
     QueryValueError,
     ReadOnlyShardError,
     TenantNotActiveError,
@@ -14,9 +15,10 @@ from weaviate.exceptions import (
     UnexpectedStatusCodeException,
     WeaviateBaseError,
     WeaviateGraphQLError,
+    WriteRefusedError,
 )
 
-CAUSES = (TenantNotFoundError, TenantNotActiveError, ClassNotFoundError, ReadOnlyShardError)
+CAUSES = (ObjectNotFoundError, TenantNotFoundError, TenantNotActiveError, ClassNotFoundError, ReadOnlyShardError)
 ID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 PROPERTIES = ({"name": "title", "dataType": ["text"]}, {"name": "day", "dataType": ["date"]})
 SEA = {"path": ["title"], "operator": "Equal", "valueText": "sea"}
@@ -89,6 +91,54 @@ def test_every_call_names_a_missing_or_inactive_tenant(client, make_class):
 
     with pytest.raises(TenantNotFoundError):
         client.schema.update_class_tenants(name, [Tenant("nobody")])
+
+
+def test_calls_name_a_missing_object(client, make_class):
+    name = make_class(*PROPERTIES)
+    client.schema.property.create(name, {"name": "cites", "dataType": [name]})
+    stored = client.data_object.create({"title": "sea"}, name, vector=[1.0, 0.0])
+    references = client.data_object.reference
+
+    errors = errors_of(client, name, ("update", "replace", "update_objects"))
+
+    assert causes_of(errors) == {call: [ObjectNotFoundError] for call in errors}
+    assert errors["update"].status_code == 404
+    assert isinstance(errors["update_objects"], BatchError)
+    for change in (references.add, references.update, references.delete):
+        with pytest.raises(ObjectNotFoundError):
+            change(ID, "cites", stored, name, name)
+    with pytest.raises(ObjectNotFoundError), client.batch as batch:
+        batch.add_reference(ID, name, "cites", stored, name)
+    if not client.get_meta()["version"].startswith("1.24."):
+        with pytest.raises(ObjectNotFoundError):
+            client.query.get(name, ["title"]).with_near_object({"id": ID}).do()
+
+
+def test_a_missing_target_of_a_reference_is_no_missing_object(client, make_class):
+    name = make_class(*PROPERTIES)
+    client.schema.property.create(name, {"name": "cites", "dataType": [name]})
+    stored = client.data_object.create({"title": "sea"}, name)
+
+    with pytest.raises(UnexpectedStatusCodeException) as raised:
+        client.data_object.reference.add(stored, "cites", ID, name, name)
+
+    assert not isinstance(raised.value, CAUSES)
+
+
+def test_refused_writes_have_one_class(client, make_class):
+    name = make_class(*PROPERTIES)
+    client.batch.import_objects([{"title": "deep sea", "day": "2020-01-01T00:00:00Z"}], name, uuid="title")
+    refused = (
+        lambda: client.batch.import_objects([{"title": "deep sea"}], name, uuid="title"),
+        lambda: client.batch.delete_objects(name, SEA),
+        lambda: client.data_object.create({"day": "9999-01-01T00:00:00Z"}, name),
+    )
+
+    for write in refused:
+        with pytest.raises(WriteRefusedError) as raised:
+            write()
+        assert isinstance(raised.value, ValueError)
+        assert isinstance(raised.value, WeaviateBaseError)
 
 
 def test_calls_name_a_missing_class(client, make_class):

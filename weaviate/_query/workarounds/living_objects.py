@@ -24,7 +24,7 @@ from weaviate._query.look_ups import FEW, UUID, NoAnswerError, uuids_of
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate._server.catalog import Catalog
 from weaviate._server.hidden_expiry import Expiry, current_expiry
-from weaviate.exceptions import QueryValueError, WeaviateConnectionError, WeaviateGraphQLError
+from weaviate.exceptions import ObjectNotFoundError, QueryValueError, WeaviateConnectionError, WeaviateGraphQLError
 from weaviate.search.thresholds import DEFAULT_LIMIT, MOST_RESULTS, THRESHOLD_LIMITS, asks_for_all, has_threshold
 
 if TYPE_CHECKING:
@@ -47,7 +47,7 @@ _MANY_EXPIRED = FEW
 _COST = "cost of expiry"
 
 
-class ExpiredStartError(WeaviateGraphQLError):
+class ExpiredStartError(ObjectNotFoundError, WeaviateGraphQLError):
     """A search starts from an object that has expired."""
 
 

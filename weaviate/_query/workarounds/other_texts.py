@@ -29,7 +29,7 @@ from weaviate._query.stored_texts import (
     rows_with_texts,
 )
 from weaviate._query.workaround import Workaround, rows_of
-from weaviate.exceptions import QueryValueError
+from weaviate.exceptions import QueryValueError, WriteRefusedError
 from weaviate.search.fields import EnumName
 
 if TYPE_CHECKING:
@@ -49,6 +49,10 @@ _ADVICE_FOR_LIKE = (
     " and filter by their uuids."
 )
 _IF_MEANT = "If you mean words, pass exact=False. For a call inside a library, set WEAVIATE_TYPED_ACCEPT=by-words."
+
+
+class RefusedFilterError(QueryValueError, WriteRefusedError):
+    """The filter of a delete or an update could reach objects that its caller does not mean."""
 
 
 class OtherTexts(Workaround):
@@ -84,7 +88,7 @@ class OtherTexts(Workaround):
             try:
                 request = yield from _Comparison(self.server, request, request.text_check, texts).checked_request()
             except NoAnswerError as error:
-                raise QueryValueError(
+                raise RefusedFilterError(
                     f"Weaviate compares the words of a text, and the client can't check which objects of "
                     f"{request.class_name} this write would reach: {str(error).rstrip('.')}. "
                     f'If you mean words, or the property has "tokenization": "field", pass exact=False.'
@@ -120,7 +124,7 @@ class _Comparison:
         return ExactFilter(self._request.where, [*self._exact, *self._doubted])
 
     def checked_request(self) -> StageFlow[ClassRequest]:
-        """Raise `QueryValueError` if words and whole texts disagree. Return a write that reaches no unchecked text."""
+        """Refuse the write if words and whole texts disagree. Return a write that reaches no unchecked text."""
         request = self._request
         for text in self._doubted:
             if text.is_nested:
@@ -233,14 +237,14 @@ class _Comparison:
         return set(uuids_of((yield from self._server.rows(UUID, where=where, limit=len(candidates)))))
 
     def _refuse(self, verb: str, text: TextCondition, row: JsonObject) -> None:
-        """Raise `QueryValueError` if a text of the row is not in the filter, is dropped, or stands in for another."""
+        """Refuse the write if a text of the row is not in the filter, is dropped, or stands in for another."""
         compared = text.values - _dropped_values(text, self._server.release)
         lacks_item = text.operator == "ContainsAll" and not text.matches(row)  # another item can have its words
         if others := [each for each in text.texts(row) if lacks_item or each not in compared]:
             given = ", ".join(map(repr, sorted(text.values)))
             advice = _ADVICE_FOR_LIKE if text.operator == "Like" else _ADVICE
             values = self._server.class_name, verb, ".".join(text.path), others[0], given, f"{advice} {_IF_MEANT}"
-            raise QueryValueError(f"Weaviate {server_faults.OTHER_TEXTS.about(*values)}")
+            raise RefusedFilterError(f"Weaviate {server_faults.OTHER_TEXTS.about(*values)}")
 
 
 def _by_uuid(rows: Rows) -> dict[str, JsonObject]:

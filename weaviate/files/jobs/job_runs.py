@@ -12,7 +12,7 @@ from weaviate._server.patience import Patience
 from weaviate.connect.flow import BackgroundThreads, Flow
 from weaviate.data.index_flush import hurried_connection
 from weaviate.data.index_gaps import checking_connection
-from weaviate.exceptions import WeaviateBaseError
+from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
 from weaviate.files.jobs.waiting import ThreadWaiting, cleaning_up, reads_files
 
 if TYPE_CHECKING:
@@ -263,8 +263,10 @@ class UpdateRun(JobRun):
 
 
 def _is_input_error(error: BaseException) -> bool:
-    """Return True for an error from reading the input, as opposed to a Weaviate error, an interrupt or a cancellation.
+    """Return True for an error or a refusal of the input, as opposed to a server's error or an interruption.
 
     After an input error, the rows that were already read can still be stored.
     """
-    return isinstance(error, Exception) and not isinstance(error, WeaviateBaseError)
+    if isinstance(error, WeaviateBaseError):
+        return isinstance(error, WriteRefusedError)
+    return isinstance(error, Exception)

@@ -16,7 +16,7 @@ from weaviate.batch.deletion import Deletion
 from weaviate.connect.transport import extend_message
 from weaviate.data.object_reader import WriteTargets
 from weaviate.data.user_models import check_typed_arguments
-from weaviate.exceptions import BatchError, WeaviateBaseError
+from weaviate.exceptions import BatchError, WeaviateBaseError, WriteRefusedError
 from weaviate.gql.where import plain_where
 
 if TYPE_CHECKING:
@@ -94,7 +94,7 @@ class MissingObjects:
             missing &= in_scope
             has_row_in_scope = not in_scope.isdisjoint(self._used)
         if missing and not has_row_in_scope:
-            raise ValueError(
+            raise WriteRefusedError(
                 f"delete_missing would delete all {count_text(len(missing))} of its scope, because no row is in it. "
                 f"Nothing was deleted. If you mean that, call {self._call_that_deletes_all()}"
             )
@@ -110,7 +110,7 @@ class MissingObjects:
         """Raise for a key such as `Chunk.doc`, which leaves one chunk of each document. Hashes may well repeat."""
         key = self._job.request.uuid
         if replaced and not (key == CONTENT or callable(key)):
-            raise ValueError(
+            raise WriteRefusedError(
                 f"{count_text(replaced, 'row')} had the key of another row, so delete_missing has deleted nothing: "
                 'remove the duplicates, or name all properties of the key, as in uuid=["doc", "position"]'
             )

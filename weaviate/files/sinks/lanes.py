@@ -24,7 +24,7 @@ from weaviate.batch.unclear_outcomes import log_late_write, may_land_late
 from weaviate.connect.flow import Pause, Steps
 from weaviate.data.index_ledger import IndexLedger
 from weaviate.data.kept_vectors import ReadRefusedError
-from weaviate.exceptions import UnauthorizedException, WeaviateBaseError
+from weaviate.exceptions import UnauthorizedException, WeaviateBaseError, WriteRefusedError
 from weaviate.files.import_report import ROW_ERRORS
 
 if TYPE_CHECKING:
@@ -249,6 +249,8 @@ class Lanes:
             try:
                 flow = self._patches.check(change) if arguments.dry_run else self._patches.apply(change, placeholders)
                 is_created = yield from self._connection.steps(flow)
+            except WriteRefusedError as error:
+                return _Failure(error, 0, stored=False)
             except WeaviateBaseError as error:
                 is_doubtful |= may_be_stored(error) or bool(placeholders)
                 if may_land_late(error, self._connection.clock() - started) and not arguments.dry_run:

@@ -199,7 +199,7 @@ class Patches:
         return body
 
     def check_for_matches(self, change: Change) -> Flow[None]:
-        """Run the rules on the values for a filter, before any match is written. Raises `Refusal`."""
+        """Run the rules on the values for a filter, before any match is written. Raises `WriteRefusedError`."""
         yield from self._checked("filter patch", omit(change.body, "id"), change)
 
     def _patch(self, change: Change, stored_placeholders: JsonObject) -> Flow[None]:

@@ -24,7 +24,12 @@ from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid
 from weaviate._server.catalog import FIRST_WITH_ALIASES, is_hidden, read_aliases
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate.data.tenant_list import TenantPager
-from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateGraphQLError
+from weaviate.exceptions import (
+    UnexpectedStatusCodeException,
+    WeaviateBaseError,
+    WeaviateGraphQLError,
+    WriteRefusedError,
+)
 from weaviate.files.import_report import Note
 from weaviate.files.plan.row_uuids import CompoundKeyReader
 from weaviate.files.steps.job_context import Step
@@ -203,7 +208,7 @@ class KeySpellings:
             row = by_key.get(self._comparable(key))
             if row and uuid not in row.uuids:
                 if self._stays_beside() and (self._data_type != "text" or row.key == key):
-                    raise ValueError(self._describe(uuid, key, item))
+                    raise WriteRefusedError(self._describe(uuid, key, item))
                 self._job.say(Note(self._describe(*self.strays[0], item)))
         if 2 * len(self.strays) > len(self.sample):
             self._job.say(Note(self._describe(*self.strays[0], item)))

@@ -9,9 +9,8 @@ from weaviate._core.definitions import data_type_of, section
 from weaviate._core.objects import ObjectContent
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write.imported_rows import changed_properties
-from weaviate._write.write import Refusal
 from weaviate.data.tenant_list import TenantPager
-from weaviate.exceptions import WeaviateBaseError
+from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
 from weaviate.files.import_report import CompactCounter, Note
 from weaviate.files.plan.content_uuids import FormerUuid, with_saved_cells
 from weaviate.files.steps.uuid_look_up import is_unanswerable
@@ -132,7 +131,7 @@ class FormerRows:
         """The uuids of the rows so far. A row whose cell is really empty has the same values, and owns its object."""
 
     def check(self, parts: Sequence[ReadPart]) -> Flow[None]:
-        """Raise `Refusal` if the uuid of a row is new, and another object has the values that the row had then."""
+        """Refuse a row if its uuid is new, and another object has the values that the row had then."""
         destination = self._job.main
         if not may_have_former_rows(destination):
             return
@@ -149,7 +148,7 @@ class FormerRows:
                     is_free = self._owned.add([stored["id"]], 0) == [0]
                     changed = changed_properties(values, ObjectContent.of(stored).properties, definition)
                     if is_free and values and changed.isdisjoint(names):
-                        raise Refusal(_message(read, position, stored["id"]))
+                        raise WriteRefusedError(_message(read, position, stored["id"]))
 
     def _read_objects(self, destination: Destination) -> Flow[_Index]:
         if self._index is not None:

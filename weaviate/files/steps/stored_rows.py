@@ -31,11 +31,10 @@ from weaviate._server.catalog import when_loaded
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write import marks, rules
 from weaviate._write.imported_rows import ImportedRow, given_fields, lacking_fields, unreadable
-from weaviate._write.write import Refusal
 from weaviate.data.expired_objects import ExpiringClass
 from weaviate.data.object_origin import read_uuid_of
 from weaviate.data.tenant_list import TenantPager
-from weaviate.exceptions import WeaviateBaseError
+from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
 from weaviate.files.plan.import_plan import DUMPED_UUID
 from weaviate.files.rows import PART_BYTES, SURVEYED_ROWS, size_of
 from weaviate.files.steps.uuid_look_up import is_unanswerable
@@ -77,7 +76,7 @@ class StoredRows:
         self._rows = self._bytes = 0
         self._deadline = 0.0
         self._is_empty: bool | None = None
-        self._refusal: Refusal | None = None
+        self._refusal: WriteRefusedError | None = None
 
     @property
     def is_needed(self) -> bool:
@@ -171,7 +170,7 @@ class StoredRows:
         return read
 
     def check(self, *, is_last: bool) -> Flow[Iterable[ReadPart]]:
-        """Read the objects of the held rows. Raise `Refusal` if a row would harm one, or else release the rows."""
+        """Read the objects of the held rows. Refuse a row that would harm one, or else release the rows."""
         if self._refusal:  # the import flushes its rows once more before it ends
             raise self._refusal
         if not (self._held and (is_last or self.is_due)):
@@ -183,7 +182,7 @@ class StoredRows:
             for row in self._doubtful:
                 if row.uuid in found.unclear or (yield from _seems_harmful(target, row, found)):
                     yield from self._job.look_up.retry(partial(self._check_alone, target, row), target.class_name)
-        except Refusal as refusal:
+        except WriteRefusedError as refusal:
             self._refusal = refusal
             raise
         stored = found.objects if reuses else None
@@ -201,13 +200,13 @@ class StoredRows:
         row.stored = None
         try:
             yield from rules.check(target, row)
-        except Refusal as refusal:
+        except WriteRefusedError as refusal:
             if job.request.delete_missing is not None:
-                raise Refusal(f"{refusal}. {_IN_A_SYNC}") from None
+                raise WriteRefusedError(f"{refusal}. {_IN_A_SYNC}") from None
             earlier = self._held[0].numbers[0]
             if not earlier or row.marks == marks.PARTIAL or self._is_rehearsal or job.is_dry:
                 raise
-            raise Refusal(
+            raise WriteRefusedError(
                 f"{refusal}. With another uuid=, leave out the first {count_text(earlier, 'row')}, "
                 "which this import has sent"
             ) from None
@@ -276,7 +275,7 @@ def _seems_harmful(target: Target, row: ImportedRow, found: Found) -> Flow[bool]
     row.stored = [stored]
     try:
         yield from rules.check(target, row)
-    except Refusal:
+    except WriteRefusedError:
         return True
     return False
 
