@@ -1,4 +1,4 @@
-"""Compares the rows of a repeated import with their stored objects, so that only changes are embedded and written."""
+"""Compares the rows of a repeated job with their stored objects, so that only changes are embedded and written."""
 
 from __future__ import annotations
 
@@ -38,20 +38,34 @@ if TYPE_CHECKING:
 
 
 @dataclass(slots=True)
-class _Row:
-    """A valid row, and the object that it replaces.
+class RowVectors:
+    """The declared vectors of a row of an import or an update, and the object that the row stands for.
 
     * `texts`: the text of each declared vector that the row lacks, unless that text is blank.
     * `found`: the vectors that need no further call of the model. They may be packed as bytes.
     * `kept`: the names of those among them that the row's own object has already.
     """
 
-    read: ReadPart
-    position: int
     stored: JsonObject | None
     texts: dict[str, str]
     found: JsonObject = field(default_factory=dict[str, Any])
     kept: set[str] = field(default_factory=set[str])
+
+
+@dataclass(slots=True, kw_only=True)
+class _Row(RowVectors):
+    """A valid row of an import."""
+
+    read: ReadPart
+    position: int
+
+
+def may_skip_writes(job: JobContext) -> bool:
+    """Return False if an equal row must renew a time to live, or reach a replica that was not read."""
+    if job.block:  # its unsent items may change an object after the lookup
+        return False
+    definition = job.main.plan.definition or {}
+    return not section(definition, "objectTtlConfig").get("enabled") and replication_factor(definition) == 1
 
 
 class VectorReuse:
@@ -66,7 +80,7 @@ class VectorReuse:
         """Return the rows of one lookup in their order. Those that equal their objects are in parts of their own."""
         rows = [row for read in parts for row in self._rows_of(read)]
         for vector in self._vectors:
-            yield from _find_vectors(vector, rows)
+            yield from find_vectors(vector, rows)
         unchanged = [row for row in rows if self._is_unchanged(row)] if self._needs_no_write else []
         if unchanged and not (yield from self._is_indexed(rows)):
             unchanged = []  # only the row's write closes a gap, and its neighbors may lack their links
@@ -86,17 +100,14 @@ class VectorReuse:
                     texts = {each.name: each.text(values) for each in self._vectors if each.found_in(given) is None}
                 except TypeError:  # the queue for `Embed` fails this row
                     continue
-                yield _Row(read, position, read.stored.get(uuid), {name: it for name, it in texts.items() if it})
+                filled = {name: text for name, text in texts.items() if text}
+                yield _Row(read.stored.get(uuid), filled, read=read, position=position)
 
     @property
     def _needs_no_write(self) -> bool:
-        """False if an equal row must renew a time to live, reach a replica that was not read, or call an `Embed`."""
-        if self._job.block:  # its unsent items may change an object after the lookup
-            return False
-        definition = self._job.main.plan.definition or {}
+        """False if an equal row must be written all the same, or must call an `Embed` of the import itself."""
         given = self._job.request.given_vectors
-        expires = section(definition, "objectTtlConfig").get("enabled")
-        return not expires and replication_factor(definition) == 1 and given.embeds.keys() == given.declared.keys()
+        return may_skip_writes(self._job) and given.embeds.keys() == given.declared.keys()
 
     def _is_unchanged(self, row: _Row) -> bool:
         """Return True if writing a row would leave its object as it is. An earlier row with its key may change that."""
@@ -133,15 +144,18 @@ class VectorReuse:
             return False
 
 
-def _find_vectors(vector: DeclaredVector, rows: Sequence[_Row]) -> Flow[None]:
-    """Find a vector for each row that lacks it. Any object with its text will do: a new paragraph shifts later keys."""
+def find_vectors(vector: DeclaredVector, rows: Sequence[RowVectors], *, is_dry: bool = False) -> Flow[None]:
+    """Find a vector for each row that lacks it. Any object with its text will do: a new paragraph shifts later keys.
+
+    A dry run embeds nothing, so it takes the model to be the same.
+    """
     name = vector.name
     lacking = [row for row in rows if name in row.texts]
     wanted = {row.texts[name] for row in lacking}
     own = {id(row): each for row in rows if (each := _stored_text(vector, row.stored)) and each.text in wanted}
     if not own:
         return
-    is_same_model, computed = yield from check_model(vector, list(own.values()))
+    is_same_model, computed = (True, {}) if is_dry else (yield from check_model(vector, list(own.values())))
     by_text: Mapping[str, Any] = {each.text: each.vector for each in own.values()} if is_same_model else computed
     for row in lacking:
         text = row.texts[name]
