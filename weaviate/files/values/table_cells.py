@@ -33,7 +33,7 @@ def telling_values(column: Any, *, only_first: bool) -> list[Any]:
     The first non-null value is enough for floats, for integers up to 2**53, and if `only_first` is set. Otherwise, all
     values are returned.
     """
-    types = arrow_module("pyarrow.types")
+    types = optional_package("pyarrow.types")
     if len(column) == column.null_count:
         return []
     start = next(number for number, value in enumerate(column) if value.is_valid)
@@ -42,7 +42,7 @@ def telling_values(column: Any, *, only_first: bool) -> list[Any]:
     if only_first or types.is_floating(content):
         return first
     if types.is_integer(column.type):
-        limits = arrow_module("pyarrow.compute").min_max(column).as_py().values()
+        limits = optional_package("pyarrow.compute").min_max(column).as_py().values()
         if all(abs(limit) <= 2**53 for limit in limits):
             return first
     return column_values(column)
@@ -53,7 +53,7 @@ def example_of(kind: Any) -> Any:
 
     Returns None for types such as strings, where only the real values show the data type.
     """
-    types = arrow_module("pyarrow.types")
+    types = optional_package("pyarrow.types")
     if types.is_struct(kind):
         return {field.name: example_of(field.type) for field in kind}
     if types.is_list(kind) or types.is_large_list(kind) or types.is_fixed_size_list(kind):
@@ -67,7 +67,7 @@ def example_of(kind: Any) -> Any:
 
 def fits_property(kind: Any, definition: JsonObject) -> bool:
     """Return True if the Arrow type `kind` matches the type that an export would write for the property."""
-    types = arrow_module("pyarrow.types")
+    types = optional_package("pyarrow.types")
     data_type = data_type_of(definition)
     kind = kind.value_type if types.is_dictionary(kind) else kind
     example = example_of(kind)
@@ -100,7 +100,7 @@ def pandas_values(column: Any) -> list[Any]:
 
 def column_values(column: Any) -> list[Any]:
     """Convert an Arrow array to a list of values that the server accepts."""
-    types = arrow_module("pyarrow.types")
+    types = optional_package("pyarrow.types")
     kind = column.type
     content = kind.value_type if types.is_dictionary(kind) else kind
     is_text = str(content) in {"string", "large_string", "string_view"}
@@ -119,7 +119,7 @@ def column_values(column: Any) -> list[Any]:
 
 def _in_microseconds(column: Any) -> Any:
     """Cast nanosecond timestamps to microseconds, the precision of `datetime`, unless the cast would lose digits."""
-    arrow = arrow_module("pyarrow")
+    arrow = optional_package("pyarrow")
     try:
         return column.cast(arrow.timestamp("us", column.type.tz))
     except arrow.ArrowInvalid:
@@ -146,11 +146,6 @@ class _UnreadableValue:
     def to_dict(self) -> JsonObject:
         """Raise the conversion error as a `TypeError`. `encode_json` calls this method and adds the property name."""
         raise TypeError(str(self._error))
-
-
-def arrow_module(name: str) -> Any:
-    """Import pyarrow or one of its modules. Raises `ImportError` if it is missing."""
-    return optional_package(name, "a table or Parquet file")
 
 
 def plain_value(value: Any) -> Any:
@@ -220,7 +215,7 @@ def column_vectors(column: Any) -> list[Any]:
     """
     import numpy as np
 
-    types = arrow_module("pyarrow.types")
+    types = optional_package("pyarrow.types")
     column = getattr(column, "storage", column)  # of a tensor, or another extension type
     kind = column.type
     is_fixed = types.is_fixed_size_list(kind)
