@@ -37,6 +37,9 @@ BUILDING_BLOCKS = {
 }
 """The names in `weaviate.classes` that only generated modules use, besides the subclasses of `TypedProperty`."""
 
+HELPERS = {"Generic", "HasStatusAndBody", "Warnings", "resource"}
+"""The classes in public modules that only the package itself uses."""
+
 INTERNAL_METHODS = {"check_tenant", "rows"}
 """The methods of typed queries that only `multi_get` calls."""
 
@@ -71,7 +74,7 @@ def public_objects():
         classes = (
             name
             for name, value in vars(module).items()
-            if getattr(value, "__module__", "") == module.__name__ and name[0] != "_"
+            if getattr(value, "__module__", "") == module.__name__ and name[0] != "_" and name not in HELPERS
         )
         for name in getattr(module, "__all__", classes):
             value = getattr(module, name)
@@ -109,6 +112,12 @@ def test_the_reference_has_every_public_name(described):
     found = {id(resolve(name)) for name in described}
 
     assert [name for name, value in public_objects() if id(value) not in found] == []
+
+
+def test_the_reference_has_no_helper_of_the_package(described):
+    names = {name.rpartition(".")[2] for name in described}
+
+    assert names & {*HELPERS, "has_items", "is_object", "printable", "redirect_advice", "warn_caller"} == set()
 
 
 def test_the_reference_has_what_programs_reach_through_a_generated_module(described):
