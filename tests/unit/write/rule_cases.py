@@ -163,9 +163,11 @@ CASES = {
     "a dump with a column uuid": Case(
         imported_rows.SECOND_COPY,
         {"uuid": ONE, "count": 1},
-        "may have the uuids of the objects",  # the plan of the import stops before the rule
+        'comes from the stored object .* pass uuid="uuid"',
         containers={"dict"},
         kinds={"import"},
+        # Without this property, the plan of the import would stop before the rule.
+        definition=ITEM | {"properties": [*ITEM["properties"], *typed(uuid="text")]},
         options=DEFAULT_KEYWORDS,
     ),
     "the id of another record": Case(
