@@ -5,9 +5,10 @@ from __future__ import annotations
 import inspect
 import re
 import warnings
+from annotationlib import Format, get_annotations
 from dataclasses import dataclass, field, replace
 from itertools import combinations, count
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from graphql import GraphQLError
 
@@ -360,7 +361,7 @@ class Replay:
         if not is_known([*step.keywords]) or (step.name == "raw" and any(map(is_unknown, step.args))):
             raise NoStandInError
         spend(_STEPS_OF_A_CALL)
-        signature = inspect.signature(method)
+        signature = inspect.signature(method, annotation_format=Format.STRING)
         try:
             bound = signature.bind(*step.args, **step.keywords)
         except TypeError as error:
@@ -389,4 +390,4 @@ class Replay:
 
 
 def _returns_builder(method: Callable[..., Any]) -> bool:
-    return str(cast("dict[str, Any]", getattr(method, "__annotations__", {})).get("return")).startswith("Self")
+    return get_annotations(method, format=Format.STRING).get("return", "").startswith("Self")
