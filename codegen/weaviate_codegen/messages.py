@@ -435,8 +435,6 @@ messages have in the place of names. `validation` checks messages in tests: a se
 it does not know.
 """
 
-from __future__ import annotations
-
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
@@ -459,23 +457,17 @@ string, uint32 and uint64. JSON has bytes as base64 and integers of 64 bits as t
 object with such values, and "?" stands behind what may be missing, which is null in replies.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 '''
 
 _NUMBERS_TOP = '''"""What binary messages have in the place of names."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 '''
 
 _TYPES_TOP = '''"""The messages as types. All fields may be left out."""
-
-from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from typing import Any, Literal, TypeAlias, TypedDict

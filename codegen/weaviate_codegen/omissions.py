@@ -38,6 +38,11 @@ def omit(outcome: str, reason: CodegenError) -> None:
     _report(f"{outcome}: {reason.message}", reason)
 
 
+def keep_installed_type(name: str) -> None:
+    """Report that a field keeps its installed type, because the client can't use it as `Any`."""
+    omit(f"Used the installed type of {name}, in place of Any", CodegenError("the client needs it"))
+
+
 def stored(document: bytes) -> bytes:
     """Return a JSON document with the omissions so far, so that its readers learn what it lacks."""
     if not (lines := _lines.get()):

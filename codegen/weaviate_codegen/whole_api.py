@@ -14,7 +14,7 @@ from weaviate_codegen.graphql.history import document_at
 from weaviate_codegen.installed import shipped_folder, version_numbers
 from weaviate_codegen.messages import Description
 from weaviate_codegen.official_client import is_official_client
-from weaviate_codegen.omissions import omit
+from weaviate_codegen.omissions import keep_installed_type
 from weaviate_codegen.output import header
 from weaviate_codegen.rest import generate as rest
 from weaviate_codegen.rest import openapi
@@ -112,7 +112,7 @@ def _given_messages(proto: Path, version: str, installed: Description) -> Descri
         raise CodegenError("these message definitions have no method Search: are they Weaviate's?", proto)
     for place, fact in installed.facts.items():
         if messages.is_untyped(facts.get(place, "")):
-            omit(f"Used the installed type of {place}, in place of Any", CodegenError("the client needs it"))
+            keep_installed_type(place)
             facts = {**_members(installed.facts, fact), **facts, place: fact}
     taken = {_number(*item) for item in facts.items()}
     free = {place: fact for place, fact in installed.facts.items() if _number(place, fact) not in taken}

@@ -7,8 +7,6 @@ imported when they are first used.
 PYTEST_DONT_REWRITE: pytest need not warn if this package was imported before it started.
 """
 
-from __future__ import annotations
-
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 

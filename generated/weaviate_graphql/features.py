@@ -7,8 +7,6 @@ A key is an argument ("Get.autocut"), a field of an object ("Hybrid.searches"), 
 any version after the one before it in the list.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

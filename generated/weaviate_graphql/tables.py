@@ -4,8 +4,6 @@
 Types are written as in GraphQL, with the names in these tables: "[String]" is a list, "Float!" is required.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 

@@ -1,8 +1,6 @@
 # Made by `weaviate-codegen messages`. Not to be edited: run it again instead.
 """What binary messages have in the place of names."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

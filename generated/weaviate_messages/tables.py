@@ -6,8 +6,6 @@ string, uint32 and uint64. JSON has bytes as base64 and integers of 64 bits as t
 object with such values, and "?" stands behind what may be missing, which is null in replies.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final
 

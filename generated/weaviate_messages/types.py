@@ -1,8 +1,6 @@
 # Made by `weaviate-codegen messages`. Not to be edited: run it again instead.
 """The messages as types. All fields may be left out."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, Literal, TypeAlias, TypedDict
 

@@ -1,17 +1,12 @@
 # Made by `weaviate-codegen messages`. Not to be edited: run it again instead.
 """Checks messages as strictly as their description allows. A server ignores what it does not know."""
 
-from __future__ import annotations
-
 import base64
 import re
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, cast
+from collections.abc import Mapping, Sequence
+from typing import cast
 
 from .tables import ENUMS, MESSAGES, ONE_OF
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
 
 _INTEGERS = {
     "int32": range(-(2**31), 2**31),

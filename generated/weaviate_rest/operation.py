@@ -2,19 +2,13 @@
 
 """An operation of the REST API as data, and the protocol of the transport that sends it."""
 
-from __future__ import annotations
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, Protocol
 
-from typing import TYPE_CHECKING, Any, Generic, Protocol, TypeAlias, TypeVar
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping, Sequence
-
-T = TypeVar("T")
-
-QueryValue: TypeAlias = "str | int | float | bool | Sequence[str] | Sequence[int] | Sequence[float]"
+type QueryValue = str | int | float | bool | Sequence[str] | Sequence[int] | Sequence[float]
 
 
-class Operation(Generic[T]):
+class Operation[T]:
     """A request, and the function that reads its response. Immutable.
 
     The transport encodes names and values. A list in `query` is one value, joined by commas. `body` is a model, a list
@@ -71,13 +65,13 @@ class Operation(Generic[T]):
 class Transport(Protocol):
     """Sends operations for `RestApi`: encodes them, raises errors, and returns the result of `parse`."""
 
-    def execute(self, operation: Operation[T]) -> T: ...
+    def execute[T](self, operation: Operation[T]) -> T: ...
 
 
 class AsyncTransport(Protocol):
     """`Transport` for `AsyncRestApi`."""
 
-    async def execute(self, operation: Operation[T]) -> T: ...
+    async def execute[T](self, operation: Operation[T]) -> T: ...
 
 
 def expect(operation_id: str, status: int, value: Any, kind: type) -> Any:

@@ -6,33 +6,29 @@ because ty accepts any keyword for an open one. A closed type can't be extended,
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
 
 from weaviate.types import Generic
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
-    from typing import TypeAlias, TypeVar
-
-    from typing_extensions import TypedDict
+    from typing import TypedDict
 
     from weaviate.classes.expressions import Condition, Selectable
     from weaviate.data.replication import ConsistencyLevel
     from weaviate.gql.argument_checker import LevelName, Where
     from weaviate.types import UUID, AnyDict, VectorInput
-
-    _Anything: TypeAlias = Any  # with a plain `Any`, mypy finds overloads ambiguous
-    _Class = TypeVar("_Class", default=_Anything)
 else:
-    from typing import TypeVar
-
-    _Class = TypeVar("_Class")
 
     class TypedDict:
         """A stand-in that takes `closed`, which `typing.TypedDict` refuses before Python 3.15."""
 
         def __init_subclass__(cls, **_options: bool) -> None:
             super().__init_subclass__()
+
+
+_Anything: TypeAlias = Any  # with a plain `Any`, mypy finds overloads ambiguous
+_Class = TypeVar("_Class", default=_Anything)
 
 
 class _Tenant(TypedDict, total=False):

@@ -44,7 +44,6 @@ from weaviate.types import is_list, is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
-    from typing import TypeAliasType
 
     from graphql.language import ValueNode
     from weaviate_graphql import arguments
@@ -61,11 +60,11 @@ if TYPE_CHECKING:
     Where: TypeAlias = generated.Where
 
     # Fixed values, like those in `weaviate.types`
-    CombinationName = TypeAliasType("CombinationName", generated.CombinationMethod)
-    FusionName = TypeAliasType("FusionName", generated.FusionType)
-    LevelName = TypeAliasType("LevelName", generated.ConsistencyLevel)
-    OperatorName = TypeAliasType("OperatorName", generated.SearchOperatorOperator)
-    ProviderName = TypeAliasType("ProviderName", arguments.Provider)
+    type CombinationName = generated.CombinationMethod
+    type FusionName = generated.FusionType
+    type LevelName = generated.ConsistencyLevel
+    type OperatorName = generated.SearchOperatorOperator
+    type ProviderName = arguments.Provider
 
 Check: TypeAlias = "Callable[[Any, str], ValueNode]"
 """A function that checks a value and returns its AST node, or raises `WeaviateQueryError`.

@@ -84,7 +84,7 @@ def _has_ended(task: Any) -> bool:
 
 
 class Usage:
-    """What the callers of one builder have set and sent. A copy of the builder starts with a new one."""
+    """A record of what the callers of one builder have set and sent. A copy of the builder starts with a new one."""
 
     __slots__ = (
         "_chosen",

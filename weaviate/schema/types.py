@@ -1,16 +1,11 @@
 """Types of class definitions, from the OpenAPI document, for completion in editors."""
 
-from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
+from typing import Any, TypeAlias, TypeVar
 
 from weaviate_rest import definitions, settings
 
-if TYPE_CHECKING:
-    import typing_extensions
-
-    # Without names, a cross-reference must be able to lead to any class.
-    _Targets = typing_extensions.TypeVar("_Targets", bound=str, default=str)
-else:
-    _Targets = TypeVar("_Targets", bound=str)
+# Without names, a cross-reference must be able to lead to any class.
+_Targets = TypeVar("_Targets", bound=str, default=str)
 
 ClassDefinition: TypeAlias = definitions.ClassDefinition
 InvertedIndexConfig: TypeAlias = definitions.InvertedIndexConfig

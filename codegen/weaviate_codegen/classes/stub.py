@@ -39,8 +39,7 @@ import datetime
 import typing
 from collections.abc import Sequence as _Sequence_
 from typing import Any as _Any_, Never as _Never_, overload as _overload_
-
-from typing_extensions import ReadOnly as _ReadOnly_, TypedDict as _TypedDict_, TypeVar as _TypeVar_
+from typing import ReadOnly as _ReadOnly_, TypedDict as _TypedDict_, TypeVar as _TypeVar_
 
 from weaviate import classes as wv
 from weaviate.classes.client_types import UUID as _UUID_, LinkTo as _LinkTo_, SequenceNotStr as _SequenceNotStr_

@@ -237,7 +237,7 @@ def with_known_types(facts: Facts, known: Facts) -> Facts:
     result = dict(facts)
     for path, type_ in facts.items():
         if _is_untyped(path, type_) and not _is_untyped(path, known.get(path, JSON)):
-            omissions.omit(f"Used the installed type of {path}, in place of Any", CodegenError("the client needs it"))
+            omissions.keep_installed_type(path)
             result |= {below: known[below] for below in known if f"{below}.".startswith(f"{path}.")}
     return result
 

@@ -24,8 +24,6 @@ _INIT = '''"""The arguments and results of Weaviate's GraphQL queries.
 imported when they are first used.
 """
 
-from __future__ import annotations
-
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
@@ -78,8 +76,6 @@ A key is an argument ("Get.autocut"), a field of an object ("Hybrid.searches"), 
 ("_additional.rerank(query)"). Only the versions in `VERSIONS` were compared: something "since 1.30" may have come with
 any version after the one before it in the list.
 """
-
-from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Final
@@ -176,8 +172,6 @@ _TABLES_TOP = '''"""The arguments and results of queries.
 
 Types are written as in GraphQL, with the names in these tables: "[String]" is a list, "Float!" is required.
 """
-
-from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Final, NamedTuple

@@ -39,8 +39,6 @@ for a generative provider. Lists of arguments, and types that also have the user
 place in a query: "Get", "_additional.group", "_additional.rerank()".
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 

@@ -59,7 +59,7 @@ _RESERVED = (
 
 @dataclass(frozen=True, slots=True)
 class _Translation:
-    """What the templates need, and the modules that have no template."""
+    """The data for the templates, and the modules that have no template."""
 
     data: GeneratorData
     views: list[OperationView]

@@ -81,7 +81,7 @@ TYPE_CHECKING_WITH_PYREFLY = False
 if TYPE_CHECKING_WITH_PYREFLY:
     ResultForThatClass = TypeVar("ResultForThatClass", default=Never)
 else:
-    ResultForThatClass = TypeAliasType("ResultForThatClass", Never)"""
+    type ResultForThatClass = Never"""
 """`NoResult`, with a name for editors. pyrefly shows no alias, and ty does not solve a variable behind a decorator."""
 
 

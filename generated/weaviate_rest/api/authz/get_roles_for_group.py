@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...operation import Operation, expect
+from ...operation import Operation, QueryValue, expect
 from ...types import read_list, read_model
 
 if TYPE_CHECKING:
     from ...models.role import Role
-    from ...operation import QueryValue
 
 
 def build(id: str, group_type: str, *, include_full_roles: bool | None = None) -> Operation[list[Role]]:

@@ -1,13 +1,8 @@
 # Made by `weaviate-codegen rest`. Not to be edited: run it again instead.
 
-from __future__ import annotations
+from typing import Any
 
-from typing import TYPE_CHECKING, Any
-
-from ...operation import Operation
-
-if TYPE_CHECKING:
-    from ...operation import QueryValue
+from ...operation import Operation, QueryValue
 
 
 def build(backend: str, id: str, *, bucket: str | None = None, path: str | None = None) -> Operation[None]:

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...operation import Operation, expect
+from ...operation import Operation, QueryValue, expect
 from ...types import read_list, read_model
 
 if TYPE_CHECKING:
     from ...models.backup_list_response_item import BackupListResponseItem
     from ...models.backups_list_order import BackupsListOrder
-    from ...operation import QueryValue
 
 
 def build(backend: str, *, order: BackupsListOrder | None = None) -> Operation[list[BackupListResponseItem]]:

@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-from ...operation import Operation, expect
+from ...operation import Operation, QueryValue, expect
 from ...types import read_list, read_model
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from ...models.batch_objects_create_body import BatchObjectsCreateBody
     from ...models.objects_get_response import ObjectsGetResponse
-    from ...operation import QueryValue
 
 
 def build(

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-from ...operation import Operation, expect
+from ...operation import Operation, QueryValue, expect
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from ...models.batch_delete import BatchDelete
     from ...models.batch_delete_response import BatchDeleteResponse
-    from ...operation import QueryValue
 
 
 def build(

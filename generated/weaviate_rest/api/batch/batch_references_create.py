@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
-from ...operation import Operation, expect
+from ...operation import Operation, QueryValue, expect
 from ...types import read_list, read_model
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
     from ...models.batch_reference import BatchReference
     from ...models.batch_reference_response import BatchReferenceResponse
-    from ...operation import QueryValue
 
 
 def build(

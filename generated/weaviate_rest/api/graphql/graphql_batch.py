@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 from ...operation import Operation, expect
 from ...types import read_list, read_model
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
     from ...models.graph_ql_query import GraphQLQuery
     from ...models.graph_ql_response import GraphQLResponse
 

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from ...operation import Operation, expect
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from ...models.namespace import Namespace
     from ...models.namespace_update_request import NamespaceUpdateRequest
 

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...operation import Operation, expect
+from ...operation import Operation, QueryValue, expect
 
 if TYPE_CHECKING:
     from ...models.nodes_status_response import NodesStatusResponse
-    from ...operation import QueryValue
 
 
 def build(

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-from ...operation import Operation, expect
+from ...operation import Operation, QueryValue, expect
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from ...models.object_ import Object
-    from ...operation import QueryValue
 
 
 def build(

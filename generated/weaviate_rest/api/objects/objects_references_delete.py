@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-from ...operation import Operation
+from ...operation import Operation, QueryValue
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from ...models.single_ref import SingleRef
-    from ...operation import QueryValue
 
 
 def build(

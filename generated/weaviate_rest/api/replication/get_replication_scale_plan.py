@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...operation import Operation, expect
+from ...operation import Operation, QueryValue, expect
 
 if TYPE_CHECKING:
     from ...models.replication_scale_plan import ReplicationScalePlan
-    from ...operation import QueryValue
 
 
 def build(*, collection: str, replication_factor: int) -> Operation[ReplicationScalePlan]:

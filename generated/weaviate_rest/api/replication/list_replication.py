@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...operation import Operation, expect
+from ...operation import Operation, QueryValue, expect
 from ...types import read_list, read_model
 
 if TYPE_CHECKING:
     from ...models.replication_replicate_details_replica_response import ReplicationReplicateDetailsReplicaResponse
-    from ...operation import QueryValue
 
 
 def build(

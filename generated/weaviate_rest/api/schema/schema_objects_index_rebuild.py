@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
-from ...operation import Operation, expect
+from ...operation import Operation, QueryValue, expect
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
     from ...models.index_update_response import IndexUpdateResponse
-    from ...operation import QueryValue
 
 
 def build(

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
-from ...operation import Operation, expect
+from ...operation import Operation, QueryValue, expect
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
     from ...models.index_update_response import IndexUpdateResponse
     from ...models.index_upsert_request import IndexUpsertRequest
-    from ...operation import QueryValue
 
 
 def build(

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...operation import Operation, expect
+from ...operation import Operation, QueryValue, expect
 from ...types import read_list, read_model
 
 if TYPE_CHECKING:
     from ...models.shard_status_get_response import ShardStatusGetResponse
-    from ...operation import QueryValue
 
 
 def build(class_name: str, *, tenant: str | None = None) -> Operation[list[ShardStatusGetResponse]]:

@@ -1,13 +1,9 @@
 # Made by `weaviate-codegen rest`. Not to be edited: run it again instead.
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from typing import Any
 
 from ...operation import Operation
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
 
 
 def build(class_name: str, *, body: Sequence[str]) -> Operation[None]:

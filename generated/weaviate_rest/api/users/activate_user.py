@@ -1,7 +1,5 @@
 # Made by `weaviate-codegen rest`. Not to be edited: run it again instead.
 
-from __future__ import annotations
-
 from typing import Any
 
 from ...operation import Operation

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from ...operation import Operation
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from ...models.deactivate_user_body import DeactivateUserBody
 
 

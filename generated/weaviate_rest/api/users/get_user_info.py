@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...operation import Operation, expect
+from ...operation import Operation, QueryValue, expect
 
 if TYPE_CHECKING:
     from ...models.db_user_info import DBUserInfo
-    from ...operation import QueryValue
 
 
 def build(user_id: str, *, include_last_used_time: bool | None = None) -> Operation[DBUserInfo]:
