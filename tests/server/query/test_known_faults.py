@@ -33,6 +33,19 @@ HERE = {
     "operator": "WithinGeoRange",
     "valueGeoRange": {"geoCoordinates": PLACE, "distance": {"max": 100}},
 }
+
+# The manual lists these two faults, and the client does nothing about them.
+GROUP_BY_REFERENCE = faults.Fault(
+    "fails to group a filtered or searched aggregate by a reference",
+    fixed=((1, 40, 12), (1, 41, 3)),  # https://github.com/weaviate/weaviate/pull/13922
+)
+SHARDS_WITH_INACTIVE_TENANT = faults.Fault(
+    "fails to list the shards of a class that has an inactive tenant",
+    # 1.24 has it too. The releases in between load the inactive shard, in `IncomingGetShardStatus`.
+    first=((1, 34, 15), (1, 35, 8)),
+    fixed=((1, 40),),
+)
+
 SPELLINGS = pytest.mark.parametrize(
     "spell",
     [str.upper, lambda uuid: uuid.replace("-", ""), lambda uuid: uuid.upper().replace("-", "")],
@@ -514,7 +527,7 @@ def test_an_aggregate_grouped_by_a_reference(client, name, check):
     client.data_object.reference.add(uid(1), "cites", uid(2), name, name)
     query = client.query.aggregate(name).with_where(ALL).with_group_by_filter(["cites"]).with_meta_count()
 
-    check(faults.GROUP_BY_REFERENCE, lambda: numbers(query.do()), right=[1])
+    check(GROUP_BY_REFERENCE, lambda: numbers(query.do()), right=[1])
 
 
 @pytest.mark.since("1.38")
@@ -685,7 +698,7 @@ def test_the_shards_of_a_class_with_an_inactive_tenant(client, make_class, check
         except weaviate.UnexpectedStatusCodeException:
             return False
 
-    check(faults.SHARDS_WITH_INACTIVE_TENANT, lists_the_active_shard, right=True)
+    check(SHARDS_WITH_INACTIVE_TENANT, lists_the_active_shard, right=True)
 
 
 @pytest.mark.filterwarnings("ignore:.*not stored")
