@@ -105,6 +105,7 @@ class DamagedIndex(DisguisedLocalMode):
     """A server with only GraphQL, whose vector searches miss objects as those of a real one do after a cut.
 
     * `gaps`: no search finds these uuids. `unlinked`: only a search with a filter does.
+    * `hidden`: without a filter, only a search by its own vector finds each of these uuids.
     * `unlisted`: no filter finds these uuids, as after a crash of the server.
     * `island`: the uuids that a search finds if it starts near one of them, or near one of `shore`. The first is the
       node that has begun the island. While it is there, an object of either kind that gets a new vector joins it.
@@ -116,7 +117,7 @@ class DamagedIndex(DisguisedLocalMode):
     def __init__(self, definition=NOTES, **options):
         super().__init__(**options)
         self.gaps, self.unlinked, self.shore, self.island = set(), set(), set(), []
-        self.unlisted = set()
+        self.hidden, self.unlisted = set(), set()
         self.queue = lambda: 0
         self._queue_length = 0
         self.fault = lambda _: None
@@ -240,6 +241,7 @@ class DamagedIndex(DisguisedLocalMode):
     def _index_again(self, uuid):
         self.gaps.discard(uuid)
         self.unlinked.discard(uuid)
+        self.hidden.discard(uuid)
         self.unlisted.discard(uuid)
         if self.island[:1] == [uuid]:  # no search reaches the others any more
             self.unlinked.update(self.island[1:])
@@ -261,6 +263,8 @@ class DamagedIndex(DisguisedLocalMode):
         def is_found(uuid):
             if "where" in query or uuid in self.gaps:
                 return uuid not in self.gaps
+            if uuid in self.hidden:
+                return bool(origin) and origin[1] == uuid
             return uuid not in self.unlinked and (uuid in self.island) == is_stranded
 
         return answer(

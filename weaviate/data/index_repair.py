@@ -108,6 +108,8 @@ class IndexRepair(IndexGaps):
         failed: dict[str, str] = {}
         for index in graphs:
             lacking = set(gaps[index])
+            if self._occasion == "call":
+                yield from index.unreached(uuids)
             yield from index.find_mainland(gaps[index])
             failed |= yield from self._repair_graph(index, [uuid for uuid in suspects if uuid not in lacking], uuids)
         return failed

@@ -193,7 +193,7 @@ def test_only_the_objects_of_the_cut_request_are_probed():
     server.unlinked.update(uids(3, 37))
 
     assert sorted(repair(server)) == uids(37, 38, 39)
-    assert probed(server) == set(uids(*range(20, 40)))
+    assert probed(server) == set(uids(0, *range(20, 39)))  # wide searches start at the first object and the first gap
 
 
 @pytest.mark.stress
@@ -205,6 +205,28 @@ def test_an_island_is_written_again_and_its_healthy_neighbors_are_not():
 
     assert sorted(repair(server)) == uids(5, 6, 37, 38, 39)
     assert (server.island, server.unlinked, server.gaps) == ([], set(), set())
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
+@pytest.mark.parametrize("gaps", [(), (39,)])
+def test_an_island_is_not_taken_for_the_graph_if_the_first_searches_end_on_it(gaps):
+    server = damaged(*gaps)
+    server.island = uids(37)
+    server.shore.update(uids(*range(5), *range(20, 30), 39))
+
+    assert sorted(repair(server)) == uids(37, *gaps)
+    assert (server.island, server.unlinked, server.gaps) == ([], set(), set())
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
+@pytest.mark.parametrize("gaps", [(), (39,)])
+def test_a_node_that_only_its_own_vector_leads_to_is_written_again(gaps):
+    server = damaged(*gaps)
+    server.hidden.add(uid(37))
+
+    assert (sorted(repair(server)), server.hidden) == (uids(37, *gaps), set())
 
 
 @pytest.mark.stress
