@@ -41,13 +41,11 @@ def shown_output(code):
         below_print = "print(" in line or bool(match and below_print)
 
 
-def follow_a_guide(page, url, capsys, *, compares_output=True, skipped_line=None):
+def follow_a_guide(page, url, capsys, *, compares_output=True):
     """Run the examples of a page, with the server's address wherever the page names one."""
     namespace = {"__name__": "__main__"}
     capsys.readouterr()
     for line, code in blocks(page):
-        if line == skipped_line:
-            continue
         exec(compile("\n" * line + ADDRESS.sub(repr(url), "\n".join(code)), page, "exec"), namespace)
         printed, shown = capsys.readouterr().out, list(shown_output(code))
         assert "was not stored" not in printed, f"{page}:{line}"

@@ -1,4 +1,4 @@
-"""A reader follows the README, and then the pages of its table, on one real server. Only the pages clean up."""
+"""A reader follows the README, and then the pages of its table, on one real server. No page cleans up."""
 
 import asyncio
 import re
@@ -25,8 +25,8 @@ CHEAT_SHEET = ROOT / "docs" / "cheat-sheet.md"
 GUIDES = ROOT / "docs" / "guides"
 OTHER_GUIDES_WITH_ARTICLES = [GUIDES / f"{name}.md" for name in ("async", "export", "updates", "deleting")]
 FIND_EARLIER_ARTICLES = {"typed-classes", "objects", "queries", "batch", "async", "export", "updates", "deleting"}
-"""The guides that may print more than they show without a reset, because they find the articles of earlier pages."""
-GUIDES_WITH_A_RESET = [GUIDES / f"{name}.md" for name in ("schema", "objects", "queries", "batch")]
+"""The guides that may print more than they show, because they find the articles of earlier pages."""
+FIRST_GUIDES = [GUIDES / f"{name}.md" for name in ("objects", "queries", "batch")]
 
 MODEL_OF_THE_CHEAT_SHEET = """\
 from weaviate.local import HashingVectorizer
@@ -88,11 +88,14 @@ def generate_the_classes_of_the_guides():
     assert codegen(command) == 0
 
 
-def follow_without_a_reset(page, url, capsys):
-    """Run the examples of a page, except for the block at the start of a guide that deletes its classes."""
-    resets = (line for line, code in blocks(page) if any("delete_class(" in each for each in code))
-    reset = next(resets) if page in GUIDES_WITH_A_RESET else None
-    follow_a_guide(page, url, capsys, compares_output=page.stem not in FIND_EARLIER_ARTICLES, skipped_line=reset)
+def follow(page, url, capsys):
+    follow_a_guide(page, url, capsys, compares_output=page.stem not in FIND_EARLIER_ARTICLES)
+
+
+def empty_the_classes(url):
+    with weaviate.Client(url) as client:
+        client.schema.delete_all()
+        client.schema.ensure(import_module("library"))
 
 
 @pytest.mark.each_commit
@@ -107,7 +110,7 @@ def test_each_page_runs_on_what_the_pages_before_it_have_left(url, new_folder, c
     new_folder()
     generate_the_classes_of_the_guides()
     for page in others:
-        follow_without_a_reset(page, url, capsys)
+        follow(page, url, capsys)
 
     with weaviate.Client(url) as client:
         differences = import_module("library").verify(client)
@@ -116,18 +119,16 @@ def test_each_page_runs_on_what_the_pages_before_it_have_left(url, new_folder, c
     assert {"ocean", "krill", "tide-pools"} <= slugs  # those of the README and the tutorial are still there
 
     for page in OTHER_GUIDES_WITH_ARTICLES:
-        follow_without_a_reset(page, url, capsys)
+        follow(page, url, capsys)
 
 
 @pytest.mark.each_commit
-def test_after_its_reset_a_guide_prints_what_it_shows_and_logs_only_what_it_names(url, new_folder, capsys, caplog):
-    follow_the_readme(new_folder(), url)
-    follow_the_tutorial(new_folder(), url)
+def test_with_empty_classes_a_guide_prints_what_it_shows_and_logs_only_what_it_names(url, new_folder, capsys, caplog):
     new_folder()
     generate_the_classes_of_the_guides()
-    follow_without_a_reset(GUIDES / "typed-classes.md", url, capsys)
 
-    for page in [*GUIDES_WITH_A_RESET, *reversed(GUIDES_WITH_A_RESET)]:
+    for page in FIRST_GUIDES:
+        empty_the_classes(url)
         follow_a_guide(page, url, capsys)
 
     assert set(caplog.messages) == {"articles.csv: columns are stored under other names: 'Word Count' as wordCount"}
