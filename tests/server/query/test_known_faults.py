@@ -34,7 +34,7 @@ HERE = {
     "valueGeoRange": {"geoCoordinates": PLACE, "distance": {"max": 100}},
 }
 
-# The manual lists these two faults, and the client does nothing about them.
+# The client does nothing about these two faults.
 GROUP_BY_REFERENCE = faults.Fault(
     "fails to group a filtered or searched aggregate by a reference",
     fixed=((1, 40, 12), (1, 41, 3)),  # https://github.com/weaviate/weaviate/pull/13922
