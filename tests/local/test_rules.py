@@ -7,7 +7,7 @@ from graphql import build_schema, parse, specified_rules, validate
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from weaviate.local.graphql.query_parser import NEEDED, RULES, rules_for
+from weaviate.local.graphql.execution import NEEDED, RULES, rules_for
 
 SCHEMA = build_schema(
     "directive @once on FIELD type Query {a(x: Int y: [Int]): Query b: String c: U} union U = Query | T type T {d: Int}"

@@ -7,6 +7,7 @@ import re
 import warnings
 from annotationlib import Format, get_annotations
 from dataclasses import dataclass, field, replace
+from functools import cache
 from itertools import combinations, count
 from typing import TYPE_CHECKING, Any
 
@@ -18,24 +19,26 @@ from weaviate._core.hints import did_you_mean
 from weaviate._query.class_request import merged_roots
 from weaviate._query.search_depth import depth_searches
 from weaviate.cli.check.bounds import spend
-from weaviate.cli.check.known_values import BuilderCall, Trace, computed, is_known, is_unknown
+from weaviate.cli.check.known_values import HOLE, BuilderCall, Computed, Trace, computed, is_known, is_unknown
 from weaviate.cli.check.query_calls import SENDS, TYPED_SENDS
 from weaviate.cli.check.query_rules import CURSOR_CONFLICT, cursor_errors, missing_name, name_errors
-from weaviate.cli.check.stand_ins import ABOUT_STAND_IN, NoStandInError, StandIns
+from weaviate.connect.repeatable import STRING_OR_COMMENT
 from weaviate.exceptions import GraphQLRequiredError, QueryAttributeError, WeaviateBaseError
 from weaviate.gql.aggregate import AggregateBuilder
+from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.document import print_node
 from weaviate.gql.execute import QueryText
 from weaviate.gql.get import GetBuilder
 from weaviate.gql.multi_get import MultiGetBuilder
 from weaviate.gql.validation import without_depths
+from weaviate.gql.where import VALUE_KEYS
 from weaviate.search.graphql_errors import is_unknown_class
 from weaviate.search.introspection import is_introspection
 from weaviate.search.translation import Translation
-from weaviate.types import is_list_or_tuple
+from weaviate.types import is_list_or_tuple, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Callable, Collection, Iterator, Sequence
 
     from graphql import DocumentNode
 
@@ -43,11 +46,25 @@ if TYPE_CHECKING:
     from weaviate.gql.argument_checker import Where
     from weaviate.gql.validation import ServerClasses
 
-
 _ERRORS = (WeaviateBaseError, GraphQLError, KeyError, TypeError, ValueError)
 _ABOUT_A_NAME = re.compile("Cannot query field|Unknown (argument|type)|is not defined|has no (property|key)")
 _MOST_HOLES = 5
 _STEPS_OF_A_CALL = 10
+
+ABOUT_STAND_IN = re.compile("standin|__typename", re.IGNORECASE)
+"""Matches error messages that a placeholder (a stand-in) caused. These messages name its value or its type."""
+
+_STEPS_OF_AN_ENTRY = 10
+"""The steps that each argument costs. They pay in advance for the builder's work, which is not counted."""
+_SELECTIONS = frozenset({"field", "gql_query", "properties"})
+_NAMES = {
+    "class_name": "the class",
+    "gql_query": "a part of the text",
+    **dict.fromkeys(("field", "path", "properties"), "a property"),
+}
+_BY_VECTOR_NAME = {"vectors": "Vector", "weights": "Float"}
+"""The type of the values in the dicts whose keys are names of vectors."""
+_ALIASES = {"str": "String", "Media": "String", "int": "Int", "float": "Float", "bool": "Boolean"}
 
 
 @dataclass(frozen=True)
@@ -391,3 +408,114 @@ class Replay:
 
 def _returns_builder(method: Callable[..., Any]) -> bool:
     return get_annotations(method, format=Format.STRING).get("return", "").startswith("Self")
+
+
+# Replace a query's unknown arguments with placeholders of the right type, so that the builder can check the rest.
+
+
+class NoStandInError(Exception):
+    """No placeholder is available for an unknown argument, so the call can't be replayed."""
+
+
+class _StandInText(str):
+    __slots__ = ()
+
+
+class _StandInInt(int):
+    pass
+
+
+class _StandInFloat(float):
+    pass
+
+
+class StandIns:
+    """Replaces the unknown values in the arguments of one call with placeholders (stand-ins) of the right type.
+
+    Unknown arguments and dict entries are numbered from 0. If the number is in `omitted`, the value becomes None.
+    """
+
+    def __init__(self, numbers: Iterator[int], omitted: Collection[int] = ()) -> None:
+        self._numbers, self._omitted = numbers, omitted
+        self.holes = 0
+        self.hidden: list[str] = []
+        """Descriptions of the unknown parts that limit the check, such as "the class", "a property" or "a filter"."""
+        self.hides_syntax = False
+        """True if a part of a GraphQL text is computed, outside of its strings."""
+
+    def entry(self, key: str, value: Any, types: str | None = None) -> Any:
+        """Return the value of an argument or dict entry, with its unknown parts replaced by placeholders.
+
+        `types` is the parameter's type annotation. By default, the type of `key` in the generated tables is used.
+        """
+        spend(_STEPS_OF_AN_ENTRY)
+        if is_unknown(value):
+            self.holes += 1
+            if self.holes - 1 in self._omitted:
+                return None
+        return self._filled(key, value, types or _types_of_keys().get(key, "String"))
+
+    def _filled(self, key: str, value: Any, types: str) -> Any:
+        if is_unknown(value):
+            return self._stand_in(key, types)
+        if isinstance(value, Computed):
+            self.hidden += [_NAMES[key]] if key in _NAMES else []
+            self.hides_syntax |= key in _SELECTIONS and HOLE in re.sub(STRING_OR_COMMENT, "", value)
+            return _StandInText(value.replace(HOLE, self._word()))
+        if is_list_or_tuple(value):
+            item = "Float" if "Vector" in types else re.sub(r"Sequence|[\[\]]", "", types)
+            items = [self._filled(key, each, item) for each in value]
+            return tuple(items) if isinstance(value, tuple) else items
+        if not is_object(value):
+            return value
+        try:
+            # The operator decides which keys a filter needs.
+            if any(isinstance(name, Computed) for name in value) or is_unknown(value.get("operator")):
+                raise NoStandInError  # noqa: TRY301
+            if key == "weights" and "ByName" in types and any(map(is_list_or_tuple, value.values())):
+                raise NoStandInError  # noqa: TRY301 - a placeholder can't have the right number of query vectors
+            return {name: self.entry(name, item, _BY_VECTOR_NAME.get(key)) for name, item in value.items()}
+        except NoStandInError:
+            if "Where" not in types:
+                raise
+            return self._stand_in(key, types)
+
+    def _stand_in(self, key: str, types: str) -> Any:
+        if key in _NAMES or "Where" in types or "AnyDict" in types:
+            self.hidden.append(_NAMES.get(key) or ("a filter" if "Where" in types else "a dict"))
+        if key in _SELECTIONS and key != "gql_query":
+            return "__typename"
+        number = next(self._numbers)
+        by_type: dict[str, Any] = {name: choices[0] for name, choices in default_checker().tables.ENUMS.items()} | {
+            "String": _StandInText(self._word()),
+            "Int": _StandInInt(number),
+            "Float": _StandInFloat(1 / (1 + number)),
+            "Boolean": True,
+            "Vector": [0.5],
+            "UUID": "00000000-0000-0000-0000-000000000001",
+            "Where": {"path": [self._word()], "operator": "Equal", "valueText": self._word()},
+        }
+        for name in re.split(r"\s*\|\s*", types):
+            if (inner := re.fullmatch(r"(?:Sequence)?\[(\w+)\]", name)) is not None:
+                return [self._stand_in(key, inner[1])]
+            if _ALIASES.get(name, name) in by_type:
+                return by_type[_ALIASES.get(name, name)]
+        raise NoStandInError
+
+    def _word(self) -> str:
+        """Return a unique placeholder name, so that two unknown filters or aliases don't look equal."""
+        return f"standIn{next(self._numbers)}"
+
+
+@cache
+def _types_of_keys() -> dict[str, str]:
+    """Return the type of each key of all GraphQL input objects, in one dict.
+
+    A key may have different types in different inputs. A wrong choice causes an error that names the placeholder, and
+    such errors are ignored.
+    """
+    tables = default_checker().tables
+    inputs = [item for name in sorted(tables.INPUTS, reverse=True) for item in tables.INPUTS[name].items()]
+    types = {key: type_.replace("!", "") for key, type_ in inputs}
+    types = {key: tables.SCALARS.get(type_, type_) for key, type_ in types.items()} | {"id": "UUID", "vector": "Vector"}
+    return types | {key: types[plain].rpartition("|")[2] for key, plain in VALUE_KEYS.items() if key != plain}
