@@ -31,10 +31,10 @@ from weaviate.exceptions import UnexpectedStatusCodeException
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
+    from weaviate._given.typed_objects import Sent
     from weaviate._write.vector_rules import VectorRules
     from weaviate._write.write import Target
     from weaviate.connect.flow import Flow
-    from weaviate.data.object_origin import Sent
     from weaviate.types import JsonObject
 
 _NOISE = 0.05

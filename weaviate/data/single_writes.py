@@ -16,11 +16,11 @@ from weaviate.types import is_mapping
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
+    from weaviate._given.typed_objects import Sent
     from weaviate._server.declared_vectors import Declarations
     from weaviate._write.write import Target
     from weaviate.connect.flow import Flow
     from weaviate.data.expired_objects import ExpiringClass
-    from weaviate.data.object_origin import Sent
     from weaviate.types import JsonObject
 
 

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
 from weaviate._core.definitions import ABOUT
 from weaviate._core.uuids import is_blank, is_uuid
-from weaviate.data.object_origin import Sent, is_stored_object
+from weaviate._given.object_tenants import is_stored_object
+from weaviate._given.typed_objects import Sent
 from weaviate.files.import_report import Note, UuidCounter
 from weaviate.files.values.table_cells import PLAIN_TYPES
 from weaviate.types import JsonObject, is_list, is_list_or_tuple, is_object

@@ -15,16 +15,16 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import ABOUT, omit, properties_by_name
 from weaviate._core.hints import did_you_mean
+from weaviate._given.row_names import names_in_python, unknown_fields
+from weaviate._given.user_models import model_properties, plain_object
 from weaviate.classes.record import find_property, properties_of
 from weaviate.classes.result_classes import source_by_name
 from weaviate.classes.result_fields import Field
-from weaviate.classes.row_names import names_in_python, unknown_fields
 from weaviate.cli.check.assigned_fields import AssignedFields
 from weaviate.cli.check.declared_classes import DeclaredClasses
 from weaviate.cli.check.declared_types import DeclaredQuery, DeclaredTypes, Dump, Many, argument, last_name
 from weaviate.cli.check.known_values import Defined
 from weaviate.cli.check.vector_names import in_call, unknown_vectors
-from weaviate.data.user_models import model_properties, plain_object
 from weaviate.exceptions import QueryTypeError
 from weaviate.files.options.import_request import ImportRequest
 from weaviate.files.plan.row_edits import RowEdits

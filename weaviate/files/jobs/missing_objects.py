@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import batched, count_text
 from weaviate._core.uuids import CONTENT, PackedUuids
+from weaviate._given.user_models import check_typed_arguments
 from weaviate._query.conditions import by_uuids
 from weaviate._query.exact_texts import compared_clauses, owner_of, text_conditions
 from weaviate._server.catalog import look_up_class
@@ -15,7 +16,6 @@ from weaviate.batch.delete_results import count_of
 from weaviate.batch.deletion import Deletion
 from weaviate.connect.transport import extend_message
 from weaviate.data.object_reader import WriteTargets
-from weaviate.data.user_models import check_typed_arguments
 from weaviate.exceptions import BatchError, WeaviateBaseError, WriteRefusedError
 from weaviate.gql.where import plain_where
 

@@ -18,8 +18,8 @@ from weaviate._core.arguments import (
 )
 from weaviate._core.definitions import NAMED_VECTOR
 from weaviate._core.uuids import CONTENT, is_uuid
+from weaviate._given.typed_objects import typed_object
 from weaviate._server.embed import text_names
-from weaviate.data.objects import typed_object
 from weaviate.files.import_report import ROW_ERRORS, FileError, Note
 from weaviate.files.options import FileOptions
 from weaviate.files.options.given_vectors import GivenVectors
@@ -31,12 +31,12 @@ from weaviate.types import TypedClass, is_list_or_tuple, is_mapping
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
+    from weaviate._given.row_names import RowNames
     from weaviate._server.declared_vectors import DeclaredClass
     from weaviate._write.write import Kind
     from weaviate.batch.settings import BatchSettings
     from weaviate.classes.expressions import Selectable
     from weaviate.classes.record import Model
-    from weaviate.classes.row_names import RowNames
     from weaviate.files.options import IfExists, UuidSource, VectorSource
     from weaviate.types import ClassName
 
@@ -266,7 +266,7 @@ def _typed_columns(columns: list[object], class_name: ClassName) -> dict[str, st
     typed = [column for column in columns if hasattr(column, "_property")]
     if not typed:
         return {}
-    from weaviate.classes.row_names import check_column, column_spellings
+    from weaviate._given.row_names import check_column, column_spellings
 
     for column in typed:
         check_column(column, class_name)
@@ -291,7 +291,7 @@ def uuid_source(uuid: object, class_name: ClassName) -> UuidSource | PropertyKey
         return _key_of_parts([uuid_source(part, class_name) for part in uuid])
     if uuid is None or isinstance(uuid, str) or not hasattr(type(uuid), "path"):
         return cast("UuidSource", uuid)
-    from weaviate.classes.row_names import key_property
+    from weaviate._given.row_names import key_property
 
     found = key_property(uuid, class_name)
     return PropertyKey(found.name, found.attribute)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import ABOUT, NAMED_VECTOR, WAS_EMPTY, data_type_of, has_only_default_vector
 from weaviate._core.uuids import is_uuid
-from weaviate.data.computed_fields import takes_computed
+from weaviate._given.computed_fields import takes_computed
 from weaviate.files.options.import_request import lacks_kept_id
 from weaviate.files.plan.import_plan import ASSIGNED, MIXED, ImportPlan, Target
 from weaviate.files.values.cell_formats import has_numbers_as_strings

@@ -16,7 +16,7 @@ from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.operations import Operation, expect
 from weaviate.connect.transport import Response
-from weaviate.data import object_origin, objects
+from weaviate.data import objects
 from weaviate.data.expired_objects import ExpiredObjectError, ExpiringClass
 from weaviate.exceptions import (
     HasStatusAndBody,
@@ -29,6 +29,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Mapping, Sequence
 
     from weaviate._core.objects import ExtraRow
+    from weaviate._given.typed_objects import Sent
     from weaviate.classes.record import Model
     from weaviate.classes.record_writes import Patch
     from weaviate.connect.flow import Flow
@@ -54,7 +55,7 @@ class Change(NamedTuple):
     number: int
     body: JsonObject
     references: Mapping[str, list[JsonObject]]
-    sent: object_origin.Sent | None = None
+    sent: Sent | None = None
     creation: JsonObject | None = None
     error: Exception | None = None
     line: int | None = None

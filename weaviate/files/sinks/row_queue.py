@@ -13,21 +13,21 @@ from weaviate._core.arguments import batched, beacon_of, target_of
 from weaviate._core.error_causes import Cause, cause_of
 from weaviate._core.hints import describe_vectors, is_about_vector_names, with_advice
 from weaviate._core.objects import links_of
+from weaviate._given.vector_shapes import check_vector_shapes
 from weaviate.batch.item_encoding import beacon_uuids, encode_object, encode_reference
 from weaviate.batch.payloads import item_of
 from weaviate.batch.results import FailedItem
 from weaviate.batch.senders import Sender
 from weaviate.data.late_references import Linked, Unlinked, is_batch_enough, link_before_batch
-from weaviate.data.vector_shapes import check_vector_shapes
 from weaviate.files.import_report import ROW_ERRORS
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
 
+    from weaviate._given.typed_objects import Sent
     from weaviate.batch.engine import Engine
     from weaviate.batch.item_encoding import Form
     from weaviate.connect.flow import Flow
-    from weaviate.data.object_origin import Sent
     from weaviate.files.options.import_request import ImportRequest
     from weaviate.types import JsonObject
 

@@ -7,7 +7,7 @@ from time import monotonic
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
-from weaviate.data.object_origin import Sent
+from weaviate._given.typed_objects import Sent
 from weaviate.files.options.import_request import ImportRequest, refers_to_itself
 from weaviate.files.rows import PART_BYTES, PART_ROWS, Part, detached, is_batch, is_plain_row, size_of
 from weaviate.files.values.formula_escapes import restored

@@ -11,11 +11,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import UNNAMED, multi_vector_names
 from weaviate._core.objects import vectors_in
+from weaviate._given.typed_objects import typed_object
 from weaviate._server.declared_vectors import NO_VECTOR
 from weaviate._server.embed import call_model, joined_text, single_embeds, text_name
 from weaviate.batch.sizing import Pacer
 from weaviate.connect.flow import Pause
-from weaviate.data.objects import typed_object
 from weaviate.files.import_report import Note
 from weaviate.files.options.given_vectors import text_column
 from weaviate.files.steps.reused_vectors import VectorReuse, drop_unnamed_columns

@@ -14,8 +14,8 @@ from typing import TYPE_CHECKING, TypeAlias
 from weaviate._core.arguments import beacon_of
 from weaviate._core.definitions import section
 from weaviate._core.objects import links_of
+from weaviate._given.typed_objects import typed_object
 from weaviate.data.late_references import has_stand_ins
-from weaviate.data.objects import typed_object
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import ROW_ERRORS, CompactCounter, Note
 from weaviate.files.steps.job_context import Step

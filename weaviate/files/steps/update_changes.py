@@ -29,14 +29,16 @@ from weaviate._core.definitions import (
 from weaviate._core.hints import did_you_mean
 from weaviate._core.objects import EXTRA_KEYS_ADVICE, ColumnVector, ExtraRow, vector_fields, vectors_of
 from weaviate._core.server_faults import harmed_by_blank_texts
+from weaviate._given.computed_fields import computed_columns, takes_computed
+from weaviate._given.object_tenants import check_tenant, tenant_of
+from weaviate._given.typed_objects import Sent
+from weaviate._given.user_models import check_required, is_pydantic, model_properties
+from weaviate._given.vector_shapes import check_vector_shapes
 from weaviate._server.catalog import ClassLookUp
 from weaviate._server.embed import single_embeds, text_name, text_names
-from weaviate.data import object_origin, objects
-from weaviate.data.computed_fields import computed_columns, takes_computed
+from weaviate.data import objects
 from weaviate.data.expired_objects import ExpiringClass
 from weaviate.data.kept_vectors import KeptVectors
-from weaviate.data.user_models import check_required, is_pydantic, model_properties
-from weaviate.data.vector_shapes import check_vector_shapes
 from weaviate.files.import_report import ROW_ERRORS, Note
 from weaviate.files.options.given_vectors import text_column
 from weaviate.files.rows import detached
@@ -112,12 +114,12 @@ class Changes:
         request = self._request
         number = read.numbers[position]
         values, uuid, vector = read.entries[position]
-        tenant = object_origin.tenant_of(self._tenant, request.tenant, item.__class__)
-        tenant = object_origin.check_tenant(item, tenant) if self._tenant is None else tenant
+        tenant = tenant_of(self._tenant, request.tenant, item.__class__)
+        tenant = check_tenant(item, tenant) if self._tenant is None else tenant
         if isinstance(values, Exception):
             raise values
         check_vector_shapes(vector, item, request.given_class)
-        if sent := object_origin.Sent.of(item):
+        if sent := Sent.of(item):
             if request.given_vectors.embeds and (read.part.sent_at(position) or sent).revision != sent.revision:
                 raise ValueError("the object was changed while it waited for its vector: update it again")
             return self._of_typed(number, sent, uuid, vector, tenant)
@@ -140,7 +142,7 @@ class Changes:
         extra_row = item if type(item) is ExtraRow else None
         return Change(number, body, replaced_references, creation=creation, extra_row=extra_row)
 
-    def _of_typed(self, number: int, sent: object_origin.Sent, uuid: str, vector: Any, tenant: str | None) -> Change:
+    def _of_typed(self, number: int, sent: Sent, uuid: str, vector: Any, tenant: str | None) -> Change:
         """Return the change for a typed object. `uuid` comes from its key, and is "" without one."""
         from weaviate.classes.record_writes import refuse_if_moved, uuids_to_try
 

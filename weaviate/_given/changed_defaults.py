@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.log_once import log_once
-from weaviate.data.orm_rows import is_table_model
+from weaviate._given.orm_rows import is_table_model
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

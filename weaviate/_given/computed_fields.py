@@ -32,7 +32,7 @@ def computed_columns(item: Any, class_name: Any) -> dict[str, str]:
     keys = {name: info.alias or name for name, info in fields.items() if not _is_unset(item, name)}
     if not isinstance(class_name, type):
         return keys
-    from weaviate.classes.row_names import names_in_python
+    from weaviate._given.row_names import names_in_python
 
     in_python = names_in_python(class_name)
     return {name: in_python.get(key, key) for name, key in keys.items()}

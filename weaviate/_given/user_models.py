@@ -10,14 +10,14 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.objects import Base64, ExtraRow
-from weaviate.data.changed_defaults import changed_in_place
-from weaviate.data.orm_rows import is_table_model, log_unwritten, reload_expired
+from weaviate._given.changed_defaults import changed_in_place
+from weaviate._given.orm_rows import is_table_model, log_unwritten, reload_expired
 from weaviate.types import TypedClass, is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping
 
-    from weaviate.classes.row_names import RowNames
+    from weaviate._given.row_names import RowNames
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.types import UUID, ClassName, JsonObject
 
@@ -79,7 +79,7 @@ def row_names(class_name: object, connection: BaseConnection) -> RowNames | None
     """Return the `RowNames` that converts and checks dict keys for a typed class, or None for a plain class name."""
     if not (isinstance(class_name, type) and issubclass(class_name, TypedClass)):
         return None
-    from weaviate.classes.row_names import RowNames
+    from weaviate._given.row_names import RowNames
 
     return RowNames(class_name, connection)
 

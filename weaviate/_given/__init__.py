@@ -1,0 +1,1 @@
+"""Converts the objects that programs write: dicts, typed objects, pydantic models and JSON files."""
