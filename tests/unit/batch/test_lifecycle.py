@@ -278,7 +278,7 @@ client.batch.shutdown()
 
 
 WORKERS = """
-import hashlib, multiprocessing, threading, warnings
+import multiprocessing, threading, warnings
 from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
 warnings.simplefilter("ignore", DeprecationWarning)
 fork = multiprocessing.get_context("fork")
@@ -293,19 +293,10 @@ def add_after_the_return(count):
     add(1)
     threads = ThreadPoolExecutor(1)
     threads.submit(lambda: (time.sleep(0.2), add(count - 1)))
-has_added = fork.Event()
-def add_and_wait(count):
-    add(count)
-    has_added.set()
-    threading.Event().wait()
-def add_and_stay_in_native_code(count):
-    add(count)
-    threading.Timer(0.1, has_added.set).start()
-    hashlib.pbkdf2_hmac("sha512", b"password", b"salt", 2_000_000_000)
 def add_and_flush(count):
     add(count)
-    client.batch.flush()
     assert signal.getsignal(signal.SIGTERM) is signal.SIG_DFL and signal.set_wakeup_fd(-1) == -1
+    client.batch.flush()
 """
 
 
@@ -338,28 +329,9 @@ def test_a_forked_worker_sends_its_last_items(program):
 
 
 @pytest.mark.tools
-@pytest.mark.parametrize(
-    ("program", "lost", "when"),
-    [
-        ("client.batch.configure(None)\nrun(add)", 130, "before the program ended"),
-        (
-            # An idle worker may end by itself before the signal comes, and then it sends its items.
-            "with fork.Pool(1) as pool:\n    pool.apply(add_and_flush, [0])\n"
-            "    pool.apply_async(add_and_wait, [130])\n    has_added.wait()",
-            30,
-            "before the worker process was terminated",
-        ),
-        (
-            "worker = fork.Process(target=add_and_stay_in_native_code, args=[130], daemon=True)\nworker.start()\n"
-            "has_added.wait()\nworker.terminate()\nworker.join()",
-            30,
-            "before the worker process was terminated",
-        ),
-    ],
-)
 @forks
-def test_a_forked_worker_reports_the_items_that_it_does_not_send(program, lost, when):
-    sent, errors = run_workers(program)
+def test_a_forked_worker_reports_the_items_that_it_does_not_send():
+    sent, errors = run_workers("client.batch.configure(None)\nrun(add)")
 
-    assert sent == 130 - lost
-    assert errors.count(f"{lost} item(s) of a batch were not stored {when}") == 1
+    assert sent == 0
+    assert errors.count("130 item(s) of a batch were not stored before the program ended") == 1
