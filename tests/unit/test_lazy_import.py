@@ -15,6 +15,7 @@ import pytest
 
 import weaviate
 from tests.programs import first_calls
+from tests.support.stand_ins import forks
 from tests.support.tools import run_python
 
 HEAVY = (
@@ -261,3 +262,45 @@ def seen_by_type_checkers(package):
     seen = {}
     exec(ast.unparse(imports), {}, seen)
     return seen
+
+
+FORK_DURING_A_QUERY = """
+import os, signal, sys, threading, warnings
+import weaviate
+
+warnings.simplefilter("ignore", DeprecationWarning)
+is_importing, is_forking = threading.Event(), threading.Event()
+
+def hold_the_import(event, arguments):
+    if event == "import" and arguments[0].startswith("graphql.") and not is_importing.is_set():
+        is_importing.set()
+        is_forking.wait()
+
+def query():
+    return weaviate.Client(":memory:").query.get("Article", ["title"]).with_limit(1).build()
+
+sys.addaudithook(hold_the_import)
+weaviate.Client(":memory:")
+os.register_at_fork(before=is_forking.set)
+sys.modules["weaviate._core.imports"]._FORK_SECONDS = 50  # a busy machine imports slowly
+thread = threading.Thread(target=query)
+thread.start()
+is_importing.wait()
+if (child := os.fork()) == 0:
+    signal.alarm(60)
+    other = threading.Thread(target=lambda: print(query(), flush=True))
+    other.start()
+    other.join()
+    os._exit(0)
+thread.join()
+sys.exit(os.waitpid(child, 0)[1])
+"""
+
+
+@pytest.mark.stress
+@forks
+def test_a_child_that_is_forked_during_the_first_query_of_another_thread_can_query():
+    done = run_python("-c", FORK_DURING_A_QUERY, check=True)
+
+    assert done.stdout == "{Get{Article(limit:1){title}}}\n"
+    assert done.stderr == ""

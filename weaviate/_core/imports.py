@@ -12,7 +12,12 @@ A lock of our own could deadlock with the imports of the program's threads, and 
 
 from __future__ import annotations
 
+import _imp
+import os
 import sys
+import time
+from contextlib import suppress
+from functools import cache
 from importlib import import_module
 from importlib.machinery import ModuleSpec
 from importlib.util import find_spec
@@ -22,8 +27,10 @@ from weaviate.version import install_command
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
-    from types import CodeType, ModuleType
+    from types import CodeType, FrameType, ModuleType
 
+
+_OWN_NAME = __name__.partition(".")[0]
 
 _EXTRAS = {"gql": "gql", "openpyxl": "excel", "pyarrow": "arrow"}
 """For each optional package, the extra of `pyproject.toml` that installs it."""
@@ -86,11 +93,62 @@ def lazy_names(package: str, **modules: Sequence[str]) -> tuple[Callable[[str], 
     )
 
 
+# A fork during a lazy import. The child would inherit the module's lock without its thread, and wait for it forever.
+
+
+_FORK_SECONDS = 5
+"""The longest wait of a fork. The import may itself be waiting for the thread that forks."""
+
+
+@cache
+def finish_imports_before_forks() -> None:
+    """Make each later fork of this process wait until no other thread is in a lazy import of this package."""
+    # The last hook runs first. That of `logging` takes a lock which many modules need while they load.
+    import_module("logging")
+    if sys.platform != "win32" and hasattr(os, "register_at_fork"):
+        os.register_at_fork(before=_finish_imports, after_in_parent=_allow_imports, after_in_child=_allow_imports)
+
+
+def _finish_imports() -> None:
+    """Wait for the lazy imports of other threads. Python's import lock then keeps them from starting the next one."""
+    if not any(_OWN_NAME in packages for packages in _packages_of_other_threads()):
+        return
+    end = time.monotonic() + _FORK_SECONDS
+    _imp.acquire_lock()
+    while time.monotonic() < end and any(map(_is_in_lazy_import, _packages_of_other_threads())):
+        _imp.release_lock()
+        time.sleep(0.005)
+        _imp.acquire_lock()
+
+
+def _allow_imports() -> None:
+    with suppress(RuntimeError):  # `_finish_imports` has not taken the lock
+        _imp.release_lock()
+
+
+def _packages_of_other_threads() -> list[list[str]]:
+    """Return, for each other thread, the package of each function that it is running. The innermost comes first."""
+    frames = sys._current_frames().values()  # pyright: ignore[reportPrivateUsage]
+    return [_packages_in(frame) for frame in frames if frame is not sys._getframe()]  # pyright: ignore[reportPrivateUsage]
+
+
+def _packages_in(frame: FrameType | None) -> list[str]:
+    packages: list[str] = []
+    while frame is not None:
+        packages.append(str(frame.f_globals.get("__name__")).partition(".")[0])
+        frame = frame.f_back
+    return packages
+
+
+def _is_in_lazy_import(packages: list[str]) -> bool:
+    """Return True if this package has started an import, also through a library that it calls."""
+    return "importlib" in packages and _OWN_NAME in packages[packages.index("importlib") :]
+
+
 # The name `weaviate` for the copy that `beside/` builds, inside one process.
 
 
 _SHARED_NAME = "weaviate"
-_OWN_NAME = __name__.partition(".")[0]
 
 
 def install_as_weaviate() -> None:
