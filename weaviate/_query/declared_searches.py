@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.definitions import UNNAMED, module_of, omit, section, vector_title, vectors_by_name
 from weaviate._query.conditions import listed
 from weaviate._server.declared_vectors import NO_VECTOR
+from weaviate._server.embed import model_name
 from weaviate.connect.flow import Call
 from weaviate.exceptions import QueryValueError
 
@@ -111,7 +112,7 @@ def _query_vector(vector: DeclaredVector, text: object) -> Flow[list[Any]]:
     if vector.embed.query is None:
         numbers = (yield from vector.compute([text]))[text]
     else:
-        result: Any = yield Call(partial(vector.embed.query, text))
+        result: Any = yield Call(partial(vector.embed.query, text), model_name(vector.embed.query))
         if iscoroutine(result):
             result.close()
             raise TypeError("query is a coroutine function: use AsyncClient, or a blocking function")

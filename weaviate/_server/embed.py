@@ -36,7 +36,7 @@ class Embed:
 
     * `function`: takes a list of texts, and returns a list, matrix or generator with their vectors, in the same order.
       None or an empty vector makes that row fail. `AsyncClient` awaits a coroutine function, and runs any other
-      function in a thread.
+      function in a thread. Concurrent calls of a client call the function from several threads at once.
     * `text`: the property or column to embed, or a list of them, whose texts are joined by line breaks. A row whose
       text is None or blank gets no vector. `vector=` also takes a function that returns the text of a row, as for a
       nested value.
@@ -110,8 +110,15 @@ def joined_text(values: Iterable[object]) -> str | None:
 
 def call_model(embed: Embed, texts: list[str]) -> Flow[list[list[Any]]]:
     """Call the function once, and return a vector for each text. It is empty if the function gave None."""
-    result = yield Call(partial(_call, embed, texts))
+    result = yield Call(partial(_call, embed, texts), model_name(embed.function))
     return _vectors_in(result, len(texts))
+
+
+def model_name(function: object) -> str:
+    """Return the name of an embedding function for an error. Its `repr` could show a key."""
+    if isinstance(function, partial):
+        return model_name(cast("Any", function).func)
+    return getattr(function, "__qualname__", "") or type(function).__name__
 
 
 def _name_of(text: Any) -> str | None:
