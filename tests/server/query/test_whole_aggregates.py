@@ -73,13 +73,20 @@ def test_the_spare_values_and_their_counts_are_not_returned(client, name):
 
 
 def test_what_even_the_longest_lists_cannot_answer_is_refused(client, name, monkeypatch):
-    monkeypatch.setattr(cut_counts, "MOST_RESULTS", 120)
     monkeypatch.setattr(cut_counts, "_SPARE_VALUES", (10, 20))
 
     with pytest.raises(QueryValueError, match=r"about equally frequent.*repairs=False"):
         groups(client, name, "shop").with_limit(3).do()
-    with pytest.raises(QueryValueError, match=r"120 groups or more, and no limit\. Call with_limit"):
+
+
+def test_too_many_groups_need_a_limit(client, name, monkeypatch):
+    monkeypatch.setattr(cut_counts, "_MOST_GROUPS", SHOPS)
+    assert len(counts(groups(client, name, "shop"))) == SHOPS
+
+    monkeypatch.setattr(cut_counts, "_MOST_GROUPS", SHOPS - 1)
+    with pytest.raises(QueryValueError, match=r"more than 149 groups, and no limit\. Call with_limit"):
         groups(client, name, "shop").do()
+    assert counts(groups(client, name, "shop").with_limit(10_000)) == [3] * SHOPS
 
 
 def test_the_facets_of_a_hybrid_search_show_no_values_outside_its_filter(client, make_class):
