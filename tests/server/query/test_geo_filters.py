@@ -1,5 +1,7 @@
 """Queries, counts and jobs with a geo filter reach every match or say why not, whatever the geo index has missed."""
 
+from functools import partial
+
 import pytest
 
 import weaviate
@@ -86,28 +88,44 @@ def test_an_update_reaches_the_matches_behind_deleted_objects(shops):
     assert client.batch.update_objects(NAME, {"closed": True}, where=area(900)).updated == 50
 
 
-TOO_LARGE_TO_READ = {"QUERY_MAXIMUM_RESULTS": "1000", "QUERY_HYBRID_MAXIMUM_RESULTS": "100"}
+@pytest.fixture
+def many_shops(shops, monkeypatch):
+    """Return `shops` for a server that lists 1,000 objects, and a client for which that many make a class large."""
+    monkeypatch.setattr("weaviate._query.workarounds.geo_gaps.MOST_RESULTS", 1000)
+    return partial(shops, {"QUERY_MAXIMUM_RESULTS": "1000", "QUERY_HYBRID_MAXIMUM_RESULTS": "100"})
 
 
 @pytest.mark.parametrize("shards", [1, 3])
-def test_a_small_area_of_a_large_class_warns_that_deletions_can_break_the_index(shops, shards):
-    client = shops(TOO_LARGE_TO_READ, shardingConfig={"desiredCount": shards})
+def test_a_delete_in_a_small_area_of_a_large_class_warns_that_deletions_can_break_the_index(many_shops, shards):
+    client = many_shops(shardingConfig={"desiredCount": shards})
     client.batch.delete_objects(NAME, below(2))
 
+    assert count(client, area(20)) == 19
     with pytest.warns(UserWarning, match="can't check all 1,199 objects"):
-        reached = count(client, area(20)), client.batch.delete_objects(NAME, area(20))["results"]["successful"]
-
-    assert reached == (19, 19)
+        assert client.batch.delete_objects(NAME, area(20))["results"]["successful"] == 19
 
 
-def test_a_delete_that_may_be_cut_off_in_a_large_class_warns_before_it_deletes(shops):
-    client = shops(TOO_LARGE_TO_READ)
+@pytest.mark.parametrize("shards", [1, 3])
+def test_each_call_reaches_every_match_of_a_crowded_area_in_a_large_class(many_shops, shards):
+    client = many_shops(shardingConfig={"desiredCount": shards})
+
+    assert count(client, area(900)) == len(list(client.data_object.iterate(NAME, where=area(900)))) == 900
+    assert found(client, area(900), limit=2, sort="desc") == [900, 899]
+    assert sorted(found(client, within(900, above=890))) == [*range(891, 901)]
+
+    client.batch.delete_objects(NAME, {"operator": "Not", "operands": [area(900)]})
+
+    assert count(client, below(2000)) == count(client, below(901)) == 900
+
+
+def test_a_delete_in_an_area_too_crowded_to_list_warns_before_it_deletes(many_shops):
+    client = many_shops()
     client.batch.delete_objects(NAME, below(2))
 
     with pytest.raises(UserWarning, match="at most the 800 nearest"):  # the tests turn warnings into errors
-        client.batch.delete_objects(NAME, area(1000), all=True)
+        client.batch.delete_objects(NAME, area(1100), all=True)
     with pytest.raises(ValueError, match="would delete objects inside the area"):
-        client.batch.delete_objects(NAME, {"operator": "Not", "operands": [area(1000)]})
+        client.batch.delete_objects(NAME, {"operator": "Not", "operands": [area(1100)]})
 
     assert count(client, below(2000)) == FARTHEST - 1
 
@@ -152,10 +170,10 @@ def test_the_pages_of_a_crowded_area_show_each_match_once(shops, limit, size):
     assert sorted(n for page in pages for n in page) == [*range(786, 846)]
 
 
-def test_in_a_class_too_large_to_check_only_full_pages_of_a_crowded_area_are_answered(shops):
-    client = shops(TOO_LARGE_TO_READ)
+def test_only_full_pages_of_an_area_too_crowded_to_list_are_answered(many_shops):
+    client = many_shops()
 
     assert len({*found(client, within(1000, above=0)), *found(client, within(1000, above=0), offset=20)}) == 40
     assert sorted(found(client, within(500, above=495))) == [*range(496, 501)]
-    with pytest.raises(QueryValueError, match=r"too large to check this geo filter.*repairs=False"):
+    with pytest.raises(QueryValueError, match=r"can't list all objects of Shop in this area.*repairs=False"):
         found(client, within(1000, above=990))

@@ -63,9 +63,9 @@ def test_a_call_reaches_every_match_of_a_small_class(call, missed):
     assert call(client_that_misses(*missed)) == 5
 
 
-@each_call
+@pytest.mark.parametrize("call", [iterate, delete])
 @pytest.mark.usefixtures("_large_class")
-def test_an_index_that_reaches_beyond_the_area_warns_once_that_it_may_have_lost_objects(call):
+def test_a_job_warns_once_that_an_index_which_reaches_beyond_the_area_may_have_lost_objects(call):
     client = client_that_misses(9, 10)
 
     with pytest.warns(UserWarning, match="can't check all 10 objects against the geo filter"):
@@ -73,12 +73,27 @@ def test_an_index_that_reaches_beyond_the_area_warns_once_that_it_may_have_lost_
     call(client)
 
 
+@pytest.mark.usefixtures("_large_class")
+def test_a_count_only_logs_that_the_index_may_have_lost_objects(caplog):
+    client = client_that_misses(9, 10)
+
+    assert [count(client), count(client)] == [5, 5]
+    assert caplog.text.count("can't check all 10 objects against the geo filter") == 1
+
+
 @each_call
 @pytest.mark.usefixtures("_large_class")
 @pytest.mark.parametrize("missed", [NUMBERS[4:], NUMBERS, [2]], ids=["cut off", "empty", "lost"])
-def test_a_call_warns_if_it_may_miss_a_match_of_a_large_class(call, missed):
+def test_a_call_reaches_the_matches_that_the_index_of_a_large_class_has_missed(call, missed):
+    assert call(client_that_misses(*missed)) == 5
+
+
+@each_call
+def test_a_call_warns_if_the_area_has_more_objects_than_a_request_lists(call, monkeypatch):
+    monkeypatch.setattr("weaviate._query.workarounds.geo_gaps.MOST_RESULTS", 5)
+
     with pytest.warns(UserWarning, match="some may be missing"):
-        call(client_that_misses(*missed))
+        call(client_that_misses(2))
 
 
 class OpeningShop(DisguisedLocalMode):
