@@ -406,7 +406,9 @@ def test_a_far_date(client, name, repaired):
     repaired(faults.FAR_DATE, query, right=[3, 2, 1, 0], is_noted=False)
 
 
-def test_an_aggregate_within_a_distance_in_a_flat_index(client, make_class):
+@pytest.mark.parametrize("first_limit", [10_000, 12])
+def test_an_aggregate_within_a_distance_in_a_flat_index(client, make_class, monkeypatch, first_limit):
+    monkeypatch.setattr("weaviate._query.workarounds.vector_searches.MOST_RESULTS", first_limit)
     name = make_class(prop("n", "int"), vectorIndexType="flat")
     client.batch.import_objects([{"n": n % 2, "vector": [1, n / 1000]} for n in range(150)], name)
     query = client.query.aggregate(name).with_near_vector([1, 0], distance=0.5).with_meta_count()
@@ -436,13 +438,15 @@ def test_an_aggregate_within_a_distance_on_hfresh_ends_only_with_a_limit(doomed_
             httpx.post(f"{doomed_url}/v1/graphql", json={"query": query.build()}, timeout=1, trust_env=False)
 
 
-def test_the_limit_of_an_aggregate_is_said_when_it_is_reached():
-    answer = {"data": {"Aggregate": {"Near": [{"_workaround_count": {"count": 10_000}, "n": {"sum": 7}}]}}}
-    client, _ = client_of(httpx.Response(403), httpx.Response(200, json=answer))
+def test_an_aggregate_within_a_distance_gets_a_higher_limit_when_it_reaches_one():
+    cut, whole = (
+        httpx.Response(200, json={"data": {"Aggregate": {"Near": [{"_workaround_count": count, "n": total}]}}})
+        for count, total in [({"count": 10_000}, {"sum": 7}), ({"count": 10_001}, {"sum": 8})]
+    )
+    client, _ = client_of(httpx.Response(403), cut, whole)
     query = client.query.aggregate("Near").with_near_vector([1], certainty=0.5).with_fields("n { sum }")
 
-    with pytest.warns(UserWarning, match="the client sent 10,000. That limit was reached"):
-        assert query.do() == {"data": {"Aggregate": {"Near": [{"n": {"sum": 7}}]}}}
+    assert query.do() == {"data": {"Aggregate": {"Near": [{"n": {"sum": 8}}]}}}
 
 
 def test_an_object_limit_in_several_shards(client, make_class, check):
