@@ -78,6 +78,31 @@ def test_sorted_pages_have_each_object_once(client, shop, name, order):
     assert values == sorted(values, reverse=order == "desc")
 
 
+@pytest.mark.since("1.37")
+@pytest.mark.parametrize(
+    ("name", "is_bounded"), [("price", True), ("gap", True), ("stars", False), ("rare", False), ("at", False)]
+)
+def test_without_a_null_index_a_large_class_has_the_ascending_pages_of_a_small_one(
+    client, make_class, monkeypatch, caplog, name, is_bounded
+):
+    types = {"n": "int", "price": "number", "stars": "int", "at": "date", "gap": "int", "rare": "int"}
+    offers = [row(n) | {"stars": n % 2} | ({"rare": n} if n % 2 else {}) for n in range(600)]
+    offers = [{key: value for key, value in each.items() if key in types} for each in offers]
+    shop = make_class(*map(prop, types, types.values()))
+    write(client, shop, offers[::-1])
+    query = client.query.get(shop, ["n"]).with_sort({"path": [name]})
+    expected = sorted(offers, key=lambda each: (name in each, each.get(name, 0), uuid_of(each["n"])))
+    monkeypatch.setattr("weaviate._query.workarounds.sorts.FEW", 100)
+    small = walk(query, 3, 12)
+    monkeypatch.setattr("weaviate._query.workarounds.sorts._LARGE_CLASS", len(offers))
+    caplog.set_level(logging.DEBUG, "weaviate")
+
+    assert walk(query, 3, 12) == small == [each["n"] for each in expected[:12]]
+    *_, last = (line for line in caplog.messages if line.startswith("workaround for an ascending sort"))
+    assert ("LessThan" in last) == is_bounded
+    assert list(rows_in(query.do())[0]) == ["n"]
+
+
 @pytest.mark.parametrize(
     ("operator", "bound", "first"),
     [("GreaterThan", 100, SIZE - 1), ("LessThan", 2500, 2499), ("LessThanEqual", 2500, 2500), ("LessThan", 8, 7)],
