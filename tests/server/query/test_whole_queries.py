@@ -48,8 +48,9 @@ def test_a_group_by_an_unknown_name_is_refused_and_one_without_objects_is_empty(
     query = client.query.aggregate(name).with_meta_count()
 
     assert groups(query.copy().with_group_by_filter(["topic"])) == []
-    with pytest.raises(QueryValueError, match="has no property titel, did you mean 'title'"):
-        query.with_group_by_filter(["titel"]).do()
+    for wrong in "titel", "Title":
+        with pytest.raises(QueryValueError, match=f"has no property {wrong}, did you mean 'title'"):
+            query.copy().with_group_by_filter([wrong]).do()
     with suppress(QueryValueError):  # over search messages, the server reports the name
         assert "errors" in client.query.get(name, ["title"]).with_bm25("sea").with_group_by(["titel"], 2, 2).do()
 

@@ -56,7 +56,7 @@ def answer_aggregate(server: ServerState, request: JsonObject) -> JsonObject:
     if request["groupBy"] is None:
         (whole,) = aggregate(server, collection, arguments, wanted)
         return {"singleResult": _result_of(whole, wanted, counted=request["objectsCount"])}
-    arguments["groupBy"] = [property_name_of(request["groupBy"]["property"])]
+    arguments["groupBy"] = [request["groupBy"]["property"]]
     groups = [
         {**_result_of(each, wanted, counted=True), "groupedBy": _grouped_by(collection, **each.grouped_by)}
         for each in aggregate(server, collection, arguments, wanted)
