@@ -124,6 +124,9 @@ _DEFAULTS: Mapping[str, object] = {
 }
 """The defaults that programs often repeat in the wrong place."""
 
+_NEVER_EMBEDDED = frozenset({"boolean", "geoCoordinates", "int", "number", "phoneNumber"})
+"""The data types that a vectorizer leaves out. An update can embed a date or a uuid as a text."""
+
 
 class UnknownKey(NamedTuple):
     """A key that the server ignores. `meant` is the right key, with its place if that differs, or ""."""
@@ -284,10 +287,20 @@ def _changes_nothing(value: object, section: _Section, name: str) -> bool:
     if name in {"class", "description"} or section.given.get(name, _DEFAULTS.get(name)) == value:
         return True
     whole = section
-    while whole.outer is not None:
+    while whole.outer is not None and not _is_never_embedded(whole):
         whole = whole.outer
+    if _is_never_embedded(whole):
+        return name == "skip"
     embeds_nothing = whole.given.get("vectorizer") == "none" and not whole.given.get("vectorConfig")
     return embeds_nothing and section.kind in _OF_VECTORIZERS
+
+
+def _is_never_embedded(section: _Section) -> bool:
+    """Return True for a property that only a vector's list of sources can embed. `skip` has no effect on that list."""
+    given = section.given.get("dataType") if section.kind == "Property" else None
+    if not (is_list_or_tuple(given) and given and isinstance(given[0], str)):
+        return False
+    return given[0].removesuffix("[]") in _NEVER_EMBEDDED or given[0][:1].isupper()  # or a cross-reference
 
 
 def _names_for(key: str, section: _Section) -> list[str]:

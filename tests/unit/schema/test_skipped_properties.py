@@ -137,6 +137,45 @@ def test_a_skip_that_is_added_to_a_definition_from_the_server_in_the_wrong_place
         client.schema.apply(edited)
 
 
+@pytest.mark.parametrize("call", ["create_class", "apply"])
+def test_a_skip_in_quotes_is_refused_in_a_definition_from_the_server_too(client, call):
+    client.schema.create_class(PATIENT | {"properties": [SSN]})
+    edited = client.schema.get("Patient") | {"class": "Client"}
+    edited["properties"][0] |= ssn(cohere="true")
+
+    with pytest.raises(ValueError, match=r"skip='true' in .*Client.ssn counts as False"):
+        getattr(client.schema, call)(edited)
+
+    assert not client.schema.exists("Client")
+
+
+def test_a_stored_skip_in_quotes_does_not_stop_an_update_of_other_settings(client):
+    client.rest.schema.objects_create(body=PATIENT | {"properties": [ssn(cohere="true")]})
+
+    client.schema.update_config("Patient", client.schema.get("Patient") | {"description": "People"})
+
+    assert client.schema.get("Patient")["description"] == "People"
+
+
+@pytest.mark.parametrize("data_type", ["int", "number[]", "boolean", "geoCoordinates", "Patient"])
+@pytest.mark.parametrize("mistake", [{"skip": True}, {"skip_vectorization": True}, {"moduleConfig": {"skip": True}}])
+def test_a_misplaced_skip_passes_in_a_property_that_is_never_embedded(client, data_type, mistake):
+    item = {"name": "first", "dataType": [data_type], **mistake}
+
+    client.schema.create_class(PATIENT | {"properties": [item]})
+    client.schema.property.create("Patient", item | {"name": "second"})
+
+    assert [each["name"] for each in client.schema.get("Patient")["properties"]] == ["first", "second"]
+
+
+@pytest.mark.parametrize(
+    "mistake", [{"dataType": ["date"], "skip": True}, {"dataType": ["int"], "indexFiltrable": False}]
+)
+def test_a_skip_of_a_date_and_other_mistakes_of_a_number_are_refused(client, mistake):
+    with pytest.raises(ValueError, match="misplaced or misspelled"):
+        client.schema.create_class(PATIENT | {"properties": [SSN | mistake]})
+
+
 def test_a_wanted_setting_in_another_case_has_its_effect(client):
     client.schema.create_class(PATIENT)
 
