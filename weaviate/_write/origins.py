@@ -21,7 +21,7 @@ from weaviate._core.definitions import (
 from weaviate._core.objects import vector_argument, vectors_of, with_default_vector
 from weaviate._server.catalog import Catalog
 from weaviate._write import marks
-from weaviate._write.write import PATCHES, UNREADABLE, WHOLE, Rule, declared
+from weaviate._write.write import PATCHES, UNREADABLE, WHOLE, Rule, declared, way_to_accept
 from weaviate.exceptions import WriteRefusedError
 from weaviate.types import TypedClass, is_list, is_list_or_tuple, is_mapping, is_object
 
@@ -150,6 +150,7 @@ def _keep_own_vectors(target: Target, write: Write) -> Flow[None]:
     lacking = yield from _lacking_own_vectors(target, write)
     vectors = read_vectors(_typed(write)) if is_read else {}
     is_original = is_written_back(target, write)
+    stored = None
     if _needs_stored_vectors(target, is_original=is_original, has_all=vectors.keys() >= {*lacking}):
         stored = yield from target.stored(write)
         if stored is UNREADABLE and is_original and lacking and not vectors:
@@ -157,12 +158,22 @@ def _keep_own_vectors(target: Target, write: Write) -> Flow[None]:
                 f"this key may not read the vectors of {target.class_name}, so the write could erase them. "
                 "Pass vector=, or vector=[] for none"
             )
-        if is_read or not _changes_text(write, stored, (yield from target.definition())):
-            vectors = vectors | vectors_of(with_default_vector(stored or {}))
+        vectors = vectors | vectors_of(with_default_vector(stored or {}))
     if (is_original or not is_read) and (yield from _learn_of_new_vectors(target, write, vectors)):
         lacking = yield from _lacking_own_vectors(target, write)
-    if kept := {name: vectors[name] for name in lacking if name in vectors}:
+    kept = {name: vectors[name] for name in lacking if name in vectors}
+    if not kept:
+        return
+    if is_read or not _changes_text(write, stored, (yield from target.definition())):
         write.vector = vector_argument(kept | write.vectors)
+    elif "erased-values" not in target.connection.accepted:
+        name = min(kept)
+        vector, empty = ("vector", "[]") if name == UNNAMED else (f"vector {name}", f'{{"{name}": []}}')
+        raise WriteRefusedError(
+            f"this replacement changes a text of {target.class_name} {write.uuid}, and would erase its {vector}, so "
+            f"vector searches would miss it. Pass the new or the former one as vector=, or vector={empty} for none. "
+            f"Or use {way_to_accept('erased-values')}"
+        )
 
 
 def _definition(target: Target, write: Write) -> Flow[JsonObject]:

@@ -130,17 +130,23 @@ def test_an_original_that_was_deleted_is_restored_without_a_read(write):
     assert (notes.values(), notes.reads()) == (VALUES, 0)
 
 
-@pytest.mark.parametrize(
-    ("values", "vector"),
-    [({"title": "tides", "likes": 2}, OLD), ({"likes": 2}, OLD), ({"title": "waves", "likes": 1}, None)],
-    ids=str,
-)
-def test_a_replacement_by_a_model_keeps_the_vector_unless_a_text_changes(values, vector):
+@pytest.mark.parametrize("values", [{"title": "tides", "likes": 2}, {"likes": 2}], ids=str)
+def test_a_replacement_by_a_model_keeps_the_vector_if_no_text_changes(values):
     notes = Notes()
 
     notes.own.data_object.replace(Row(**values), notes.model, ONE)
 
-    assert notes.vectors() == vector
+    assert notes.vectors() == OLD
+
+
+def test_a_replacement_by_a_model_with_a_new_text_must_say_what_becomes_of_each_vector():
+    notes = Notes("head", "body")
+
+    with pytest.raises(ValueError, match=r'erase its vector body.*vector=\{"body": \[\]\}'):
+        notes.own.data_object.replace(Row(title="waves"), notes.model, ONE, {"head": NEW})
+    notes.own.data_object.replace(Row(title="waves"), notes.model, ONE, {"head": NEW, "body": []})
+
+    assert notes.vectors() == {"head": NEW}
 
 
 def test_a_replacement_by_a_model_keeps_a_vector_that_is_newer_than_the_lookup_of_the_class():
@@ -386,6 +392,6 @@ def test_a_deferred_column_whose_value_the_write_has_passes():
     notes, row = Notes(), with_deferred_title()
     object.__setattr__(row, "__class__", Titled)
 
-    replace(notes.own, row, ONE)
+    replace(notes.own, row, ONE, NEW)
 
     assert notes.values() == {"title": "waves"}

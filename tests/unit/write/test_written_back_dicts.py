@@ -92,10 +92,28 @@ def test_a_replacement_keeps_the_own_vector(client, change):
 
 
 @pytest.mark.parametrize("values", [{"title": "Waves"}, {"Title": "Waves"}, {"title": None}, {"likes": 2}], ids=str)
-def test_a_new_or_removed_text_does_not_keep_the_vector_of_the_old_one(client, values):
-    client.data_object.replace(values, "Post", ONE)
+def test_a_new_or_removed_text_neither_keeps_nor_erases_the_vector_unasked(client, values):
+    with pytest.raises(ValueError, match=r"would erase its vector.*vector=\[\] for none"):
+        client.data_object.replace(values, "Post", ONE)
+    assert (read(client)["title"], vector(client)) == ("Tides", VECTOR)
 
+    client.with_options(accept=["erased-values"]).data_object.replace(values, "Post", ONE)
     assert vector(client) is None
+
+
+@pytest.mark.parametrize("given", [[], VECTOR, [3.0, 4.0]], ids=str)
+def test_a_new_text_is_written_with_the_vector_that_is_given(client, given):
+    client.data_object.replace(read(client) | {"title": "Waves"}, "Post", ONE, given)
+
+    assert (read(client)["title"], vector(client)) == ("Waves", given or None)
+
+
+def test_a_new_text_of_an_object_without_a_vector_is_written(client):
+    uuid = client.data_object.create({"title": "Tides"}, "Post")
+
+    client.data_object.replace({"title": "Waves"}, "Post", uuid)
+
+    assert read(client, uuid) == {"title": "Waves"}
 
 
 @pytest.mark.parametrize("given", [[], [3.0, 4.0]], ids=str)
