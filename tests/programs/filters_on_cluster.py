@@ -3,9 +3,11 @@
     python -m tests.programs.filters_on_cluster VERSION SEED [--rounds N] [--plain]
 
 Each writer has a class of its own, and moves its objects between folders, so that a restarted node has outdated ones.
-One writer may not read the nodes. Another also patches single objects. A patch lets a stale replica keep an old value
-under the newest time, and no comparison shows that. So that writer's differences don't fail the run, nor do objects
-that a deletion lists after a patch. Both are printed.
+One writer may not read the nodes. Two more may not read their class, or may not delete: they must get refusals.
+
+The last writer also patches single objects. A patch lets a stale replica keep an old value under the newest time, and
+no comparison shows that. So that writer's differences don't fail the run, nor do objects that a deletion lists after a
+patch. Both are printed.
 
 With `--plain`, the clients have `repairs=False`. The run must then find differences.
 """
@@ -27,13 +29,30 @@ import httpx
 
 import weaviate
 from tests.programs.ledger_on_cluster import Deployment
-from tests.programs.three_nodes import APPLICATION_KEY, NODES, ROOT_KEY, WITH_ROLES, ThreeNodes
+from tests.programs.three_nodes import APPLICATION_KEY, NODES, ROOT_KEY, ThreeNodes
+from tests.support import servers
 from tests.support.definitions import prop
 from weaviate.exceptions import WeaviateBaseError
+from weaviate.rbac import Permissions
 
 FOLDERS = range(12)
 PROPERTIES = [prop("folder", "int"), prop("name", "text", tokenization="field"), prop("mark", "int")]
-KEYS = {"Moved": ROOT_KEY, "WithoutNodes": APPLICATION_KEY, "Patched": ROOT_KEY}
+LIMITED = {
+    "data": [Permissions.data("*", create=True, read=True, update=True, delete=True)],
+    "updates": [Permissions.data("*", create=True, read=True, update=True), Permissions.classes("*", read=True)],
+}
+"""The permissions of two more users, whose keys are their names."""
+
+USERS = servers.with_roles({"root": ROOT_KEY, "application": APPLICATION_KEY} | {user: user for user in LIMITED})
+KEYS = {
+    "Moved": ROOT_KEY,
+    "WithoutNodes": APPLICATION_KEY,
+    "WithoutClass": "data",
+    "WithoutDelete": "updates",
+    "Patched": ROOT_KEY,
+}
+TENANTS = {"WithoutClass": "anna"}
+"""Without a tenant, the server itself refuses a delete by a key that may not read the class."""
 
 
 class Writer:
@@ -45,18 +64,19 @@ class Writer:
         self.calls, self.wrong, self.merged = Counter(), Counter(), 0
         config = weaviate.Config(repairs=repairs, retry=weaviate.Retry(base=0.1))
         key = weaviate.AuthApiKey(KEYS[name])
-        self.clients = [weaviate.Client(url, key, (2, 10), additional_config=config) for url in cluster.urls]
+        self.tenant = TENANTS.get(name)
+        clients = [weaviate.Client(url, key, (2, 10), additional_config=config) for url in cluster.urls]
+        self.clients = [client.with_options(tenant=self.tenant) for client in clients]
 
     def run(self, is_over):
-        calls = (
-            [self.store] * 4 + [self.delete, self.dry_run, self.update] + [self.patch] * 3 * (self.name == "Patched")
-        )
+        by_filter = [self.update] * 3 if self.name == "WithoutDelete" else [self.delete, self.dry_run, self.update]
+        calls = [self.store] * 4 + by_filter + [self.patch] * 3 * (self.name == "Patched")
         while not is_over.wait(0.1):
             call = self.random.choice(calls) if len(self.ledger) > 30 else self.store
             try:
                 call(self.random.choice(self.clients))
-            except WeaviateBaseError:
-                self.calls["failed"] += 1
+            except WeaviateBaseError as error:
+                self.calls["refused" if "stale-replica" in str(error) else "failed"] += 1
             else:
                 self.calls[call.__name__] += 1
 
@@ -136,17 +156,34 @@ class Writer:
         with self.cluster.http() as http:
             for node, url in enumerate(self.cluster.urls):
                 with suppress(httpx.HTTPError, KeyError, ValueError):
-                    item = http.get(f"{url}/v1/objects/{self.name}/{uuid}?node_name=weaviate-{node}", timeout=2).json()
+                    place = {"node_name": f"weaviate-{node}", "tenant": self.tenant}
+                    item = http.get(f"{url}/v1/objects/{self.name}/{uuid}", params=place, timeout=2).json()
                     found.append(
                         (node, item["properties"]["folder"], item["properties"]["mark"], item["lastUpdateTimeUnix"])
                     )
         return found
 
     def compare_stored(self):
-        objects = self.clients[0].data_object.iterate(self.name, consistency_level="ALL")
-        stored = {item["id"]: item["properties"] for item in objects}
+        with weaviate.Client(self.cluster.urls[0], weaviate.AuthApiKey(ROOT_KEY)) as client:
+            objects = client.data_object.iterate(self.name, tenant=self.tenant, consistency_level="ALL")
+            stored = {item["id"]: item["properties"] for item in objects}
         known = {*stored, *self.ledger} - self.unknown
         self.wrong["objects that differ at the end"] = sum(stored.get(uuid) != self.ledger.get(uuid) for uuid in known)
+
+
+def set_up(cluster):
+    deployment = Deployment(cluster, is_production=True)
+    settings = {"vectorizer": "none", "properties": PROPERTIES, "replicationConfig": {"factor": 3}}
+    deployment.create_classes(
+        [{"class": name, "multiTenancyConfig": {"enabled": name in TENANTS}, **settings} for name in KEYS]
+    )
+    with deployment.operator() as client:
+        for user, permissions in LIMITED.items():
+            client.roles.create(user, permissions)
+            client.users.assign_roles(user, user)
+        for name, tenant in TENANTS.items():
+            client.schema.add_class_tenants(name, [weaviate.Tenant(tenant)])
+    time.sleep(2)
 
 
 def restart_in_turn(cluster, random, rounds):
@@ -168,9 +205,8 @@ def main():
     arguments = parser.parse_args()
     warnings.simplefilter("ignore")
     logging.disable()
-    with tempfile.TemporaryDirectory() as folder, ThreeNodes(arguments.version, folder, settings=WITH_ROLES) as cluster:
-        settings = {"vectorizer": "none", "properties": PROPERTIES, "replicationConfig": {"factor": 3}}
-        Deployment(cluster, is_production=True).create_classes([{"class": name, **settings} for name in KEYS])
+    with tempfile.TemporaryDirectory() as folder, ThreeNodes(arguments.version, folder, settings=USERS) as cluster:
+        set_up(cluster)
         writers = [Writer(cluster, name, arguments.seed, repairs=not arguments.plain) for name in KEYS]
         is_over, start = threading.Event(), time.monotonic()
         with ThreadPoolExecutor(len(writers)) as pool:

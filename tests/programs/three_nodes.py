@@ -52,7 +52,7 @@ class ThreeNodes:
         self.folder, self.processes = Path(folder), {}
         self.ports = [Ports.free() if offset is None else Ports.fixed(node, offset) for node in NODES]
         self.settings = settings or {}
-        self.root_key = ROOT_KEY if WITH_ROLES.items() <= self.settings.items() else None
+        self.root_key = ROOT_KEY if ROOT_KEY in self.settings.get("AUTHENTICATION_APIKEY_ALLOWED_KEYS", "") else None
         self.urls = [f"http://127.0.0.1:{ports.http}" for ports in self.ports]
 
     def __enter__(self):

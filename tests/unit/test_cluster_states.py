@@ -125,6 +125,13 @@ def test_a_read_at_quorum_also_repairs_the_replica_outside_of_that_quorum(job):
     assert JOBS[job](OutsideOfQuorum(3, leader=Node()).client, "QUORUM") == 8
 
 
+def test_an_update_without_the_permission_for_nodes_repairs_that_replica_too():
+    node = OutsideOfQuorum(3, leader=Node())
+    node.refused = "GET /v1/nodes"
+
+    assert JOBS["update"](node.client, "QUORUM") == 8
+
+
 @pytest.mark.parametrize("status", [404, 500])
 def test_a_quorum_is_compared_while_the_server_lists_no_nodes(status):
     node = Node(3, leader=Node())
@@ -146,10 +153,11 @@ def test_a_replica_that_returns_during_an_iteration_is_compared_before_its_pages
     assert [item["id"] for item in (*first, *objects)] == IDS
 
 
-@pytest.mark.parametrize("job", JOBS)
 @pytest.mark.parametrize("level", ["QUORUM", "ALL"])
 @pytest.mark.parametrize(
-    ("refused", "permission", "found"), [("GET /v1/nodes", "read_nodes", 8), ("DELETE", "delete_data", 3)]
+    ("job", "refused", "permission", "found"),
+    [(job, "GET /v1/nodes", "read_nodes", 8) for job in JOBS if job != "update"]
+    + [(job, "DELETE", "delete_data", 3) for job in JOBS],
 )
 def test_without_a_permission_to_compare_replicas_jobs_go_on_and_warn_once(job, level, refused, permission, found):
     node = Node(3, leader=Node())
@@ -159,6 +167,14 @@ def test_without_a_permission_to_compare_replicas_jobs_go_on_and_warn_once(job, 
         assert [JOBS[job](node.client, level) for _ in range(2)] == [found, found]
 
     assert len(warned) == 1
+
+
+@pytest.mark.parametrize("level", ["QUORUM", "ALL"])
+def test_an_update_needs_no_permission_for_nodes(level):
+    node = Node(3, leader=Node())
+    node.refused = "GET /v1/nodes"
+
+    assert JOBS["update"](node.client, level) == 8
 
 
 def test_without_the_permission_for_nodes_one_replica_is_still_no_quorum():

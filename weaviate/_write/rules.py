@@ -66,6 +66,7 @@ _OTHER_WORDS: dict[str, set[Kind]] = {
     "empty-rq": set(),
     "inactive-tenants": set(),
     "no-expiry": {"import", "copy"},
+    "stale-replica": set(),
 }
 """The words for harms of filters, references, definitions and backups, each with the writes that can meet it too."""
 

@@ -1,17 +1,26 @@
 """A delete or update by a filter reaches the objects that match on a quorum, whatever one replica has."""
 
+from dataclasses import replace
+
 import pytest
 
 import weaviate
-from tests.support.cluster import CLASS, DELETION, NODES, READY
+from tests.support.cluster import CLASS, DELETION, NODES, QUERY, READY, Asked, error
 from tests.support.stand_ins import URL, answer, disguised
 from tests.unit.conditions.faults import BEFORE, DRAFT, ONE, TWO, NodeWithFaults
+from weaviate.connect.protobuf import decode, encode
+from weaviate.exceptions import WeaviateBaseError
 
 pytestmark = pytest.mark.usefixtures("clock")
 
 DRAFTS = {"path": ["title"], "operator": "Equal", "valueText": DRAFT}
 FIRST = {"path": ["number"], "operator": "Equal", "valueInt": 1}
-CLUSTERS = {"all nodes are up": set(), "a node is down": {"down"}, "the key may not read the nodes": {"app"}}
+CLUSTERS = {
+    "all nodes are up": set(),
+    "a node is down": {"down"},
+    "the key may not read the nodes": {"app"},
+    "a node is down, which the key may not read": {"app", "down"},
+}
 
 
 class Node(NodeWithFaults):
@@ -24,7 +33,15 @@ class Node(NodeWithFaults):
         self.begin(conditions)
 
     def script(self, request, send):
-        return disguised(super().script(request, send))
+        response = disguised(super().script(request, send))
+        if self.nodes == 1 or Asked.of(request).kind != "Search" or response.status_code != 200:
+            return response
+        reply = decode("SearchReply", response.content)
+        if Asked.of(request).level == "ONE":  # only the rows of a class with replicas have this value
+            for row in reply["results"]:
+                row["metadata"] |= {"isConsistent": True, "isConsistentPresent": True}
+            return replace(response, content=encode("SearchReply", reply))
+        return response
 
     def _with_stale_replica(self, asked, request):
         # The tests' filters match on one side at most, so that side's response is the joined one.
@@ -42,7 +59,6 @@ def node(request):
     return Node(*request.param)
 
 
-@pytest.mark.filterwarnings("ignore:Only the replicas that the server chose")
 class TestWithStaleReplica:
     @pytest.mark.parametrize("options", [{}, {"all": True}, {"exact": False}, {"dry_run": True}], ids=str)
     def test_a_delete_spares_what_matches_only_there(self, node, options):
@@ -98,6 +114,107 @@ def test_a_delete_waits_for_a_replica_that_is_listed_but_does_not_answer_yet():
     node.client.batch.delete_objects(CLASS, DRAFTS)
 
     assert node.objects() == BEFORE
+
+
+class Returning(Node):
+    """A stale node behind a load balancer. It returns after the first comparison, and then answers the queries."""
+
+    is_back = False
+
+    def _with_stale_replica(self, asked, request):
+        self.is_back |= asked.is_one_of(QUERY) and asked.level is None
+        if self.is_back and asked.kind == "Aggregate":
+            return self.own.send(request)
+        return super()._with_stale_replica(asked, request) if self.is_back else self.majority.send(request)
+
+
+@pytest.mark.parametrize(("where", "titles"), [(DRAFTS, ["Tides", "Waves"]), (FIRST, ["Old", "Waves"])])
+def test_a_key_that_sees_no_nodes_gets_no_matches_from_one_that_returns(where, titles):
+    node = Returning("app")
+
+    node.client.batch.update_objects(CLASS, {"title": "Old"}, where=where)
+
+    assert [each.title for each in node.objects().values()] == titles
+
+
+def test_a_key_that_sees_no_nodes_waits_while_its_own_node_is_starting():
+    node = Node("app")
+
+    def outage(asked):
+        is_starting = sum(each.kind == READY for each in node.asked) < 3
+        if is_starting and (asked.level == "ALL" or asked.kind == READY):
+            return answer(503 if asked.kind == READY else 500)
+        return pytest.fail("a quorum may leave this node out") if is_starting and asked.level == "QUORUM" else None
+
+    node.outage = outage
+
+    node.client.batch.update_objects(CLASS, {"title": "Old"}, where=DRAFTS)
+
+    assert node.objects() == BEFORE
+
+
+class TestAKeyThatMayNotDelete:
+    def node(self, **options):
+        node = Node(**options)
+        node.outage = lambda asked: error(asked, 403, "rbac: forbidden action") if asked.is_one_of(DELETION) else None
+        return node
+
+    def test_gets_a_refusal_before_it_updates_a_class_with_replicas(self):
+        node = self.node()
+
+        with pytest.raises(WeaviateBaseError, match=r'permission delete_data.*accept=\["stale-replica"\]'):
+            node.client.batch.update_objects(CLASS, {"title": "Old"}, where=DRAFTS)
+
+        assert node.objects() == BEFORE
+
+    def test_may_accept_the_matches_of_one_replica(self):
+        node = self.node()
+        client = node.client.with_options(accept=["stale-replica"])
+
+        with pytest.warns(UserWarning, match="come from one replica"):
+            client.batch.update_objects(CLASS, {"title": "Old"}, where=DRAFTS)
+
+        assert node.objects()[TWO].title == "Old"
+
+    def test_updates_a_class_without_replicas(self):
+        node = self.node(has_replicas=False)
+
+        node.client.batch.update_objects(CLASS, {"title": "Old"}, where=FIRST)
+
+        assert node.objects()[ONE].title == "Old"
+
+
+@pytest.mark.parametrize(
+    "write",
+    [
+        lambda batch, where: batch.delete_objects(CLASS, where, exact=False),
+        lambda batch, where: batch.update_objects(CLASS, {"title": "Old"}, where=where, exact=False),
+    ],
+    ids=["delete", "update"],
+)
+class TestAKeyThatMayNotReadTheClass:
+    def test_gets_a_refusal_if_the_class_has_replicas(self, write):
+        node = Node("role")
+
+        with pytest.raises(WeaviateBaseError, match=r'permission read_collections.*accept=\["stale-replica"\]'):
+            write(node.client.batch, DRAFTS)
+
+        assert node.objects() == BEFORE
+
+    @pytest.mark.filterwarnings("ignore:The objects come from one replica")
+    def test_may_accept_outdated_matches(self, write):
+        node = Node("role")
+
+        write(node.client.with_options(accept=["stale-replica"]).batch, DRAFTS)
+
+        assert node.objects().get(TWO) != BEFORE[TWO]
+
+    def test_writes_to_a_class_without_replicas(self, write):
+        node = Node("role", has_replicas=False)
+
+        write(node.client.batch, FIRST)
+
+        assert node.objects().get(ONE) != BEFORE[ONE]
 
 
 def test_a_class_without_replicas_is_read_once_and_not_compared():
