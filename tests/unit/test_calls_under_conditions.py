@@ -58,14 +58,14 @@ batch.flush                          1       1      1      2      1        1!   
 batch.import_objects                 3       3      3      3      4        4!    1!     3     4                5
 batch.import_objects:skip            3       3      3      3      3       10!     6     3     3                3
 batch.import_objects:skip_many       3       3      3      3      3       10!     6     3     3                3
-batch.update_objects                 2       2      2      2      4        2!     2     2     2                4
-batch.update_objects:upsert          5       5      5      5      7        3!     5     5     5                7
-batch.update_objects:where           4       4      4      4      4        5!     5     4     4                4
-batch.update_objects:exact           4       4      4      4      4        7!    2!     4     4                4
+batch.update_objects                 2       2      2      2      4        2!     3     2     2                4
+batch.update_objects:upsert          5       5      5      5      7        3!     6     5     5                7
+batch.update_objects:where           4       4      4      4      4        5!     6     4     4                4
+batch.update_objects:exact           4       4      4      4      4        7!    3!     4     4                4
 batch.delete_objects                 3       3      3      3      3        4!     3     3     3                3
 batch.delete_objects:all             3       3      3      3      3        4!     3     3     3                3
 batch.delete_objects:words           4       4      4      4      4        4!     4     4     4                4
-batch.delete_objects:exact           5       5      5      5      5        4!    2!     5     5                5
+batch.delete_objects:exact           5       5      5      5      5        4!    1!     5     5                5
 query.get                            2       2      2      1      2        3!     2     2     2                1
 query.multi_get                      2       2      2      1      2        3!     2     2     2                1
 query.aggregate                      2       2      2      1      2        3!     2     2     2                1
@@ -104,12 +104,12 @@ batch.import_objects:skip           6     6       24        10              12  
 batch.import_objects:skip_many      8     6       24        10              12                         16
 batch.update_objects                5     4       23        17              24                         11
 batch.update_objects:upsert         8     9       28        20              30                         14
-batch.update_objects:where          7     7       25        13              23                        20w
-batch.update_objects:exact          7     7       25        15              25                        20w
+batch.update_objects:where          7     7       25        13              23                         27
+batch.update_objects:exact          7     7       25        15              25                         27
 batch.delete_objects                P    5!       3!        3!              3!                         4!
 batch.delete_objects:all            P    10       25        10              16                         25
 batch.delete_objects:words          P    6!       4!        6!              8!                         9!
-batch.delete_objects:exact          P    12       27        15              30                        34w
+batch.delete_objects:exact          P    12       27        15              30                         35
 query.get                          3!     4       4!        4!              6!                         6!
 query.multi_get                    3!     4       4!        4!              6!                         6!
 query.aggregate                    3!     4       4!        4!              6!                         6!
@@ -127,13 +127,13 @@ data_object.exists                          1          1                  1     
 data_object.exists:missing                  1          1                  1              1
 data_object.get_by_id                       1          1                  1              1
 data_object.get                            1?         1?                 1?              1
-data_object.iterate                        10         10                 12             6w
-data_object.iterate:where                  10         10                 11             7w
-data_object.iterate:exact                  10         10                 11             7w
-data_object.iterate:properties             11         11                 12             7w
-data_object.export                         11         11                 12             7w
-data_object.export:where                   10         10                 11             7w
-data_object.export:exact                   10         10                 11             7w
+data_object.iterate                        11         11                 12             7w
+data_object.iterate:where                  11         11                 11             8w
+data_object.iterate:exact                  11         11                 11             8w
+data_object.iterate:properties             12         12                 12             8w
+data_object.export                         12         12                 12             8w
+data_object.export:where                   11         11                 11             8w
+data_object.export:exact                   11         11                 11             8w
 reference.add                               1          1                  1             1!
 reference.update                            1          1                  1             1!
 reference.delete                            1          1                  1             1!
@@ -148,12 +148,12 @@ batch.import_objects:skip                   7          7                  7     
 batch.import_objects:skip_many              7          7                  7            16!
 batch.update_objects                        2          2                  2             2!
 batch.update_objects:upsert                 5          5                  5             3!
-batch.update_objects:where                 11         11                 12            8!w
-batch.update_objects:exact                 11         11                 12            8!w
+batch.update_objects:where                 12         12                 12           15!w
+batch.update_objects:exact                 12         12                 12           15!w
 batch.delete_objects                        5          5                  5             4!
 batch.delete_objects:all                    5          5                  5             4!
 batch.delete_objects:words                 10         10                 10             5!
-batch.delete_objects:exact                 16         16                 18             4!
+batch.delete_objects:exact                 17         17                 18             4!
 query.get                                  2?         2?                 2?              2
 query.multi_get                            2?         2?                 2?              2
 query.aggregate                             2          2                  2              2
@@ -171,13 +171,13 @@ data_object.exists                                    1                     2   
 data_object.exists:missing                            1                     2         1                      1
 data_object.get_by_id                                 1                     2         1                      1
 data_object.get                                      1?                    6?         1                      1
-data_object.iterate                                 10w                   22w         2                     10
-data_object.iterate:where                           10w                   21w         4                     10
-data_object.iterate:exact                           10w                   21w         4                     10
-data_object.iterate:properties                      11w                   20w         3                     11
-data_object.export                                  11w                   25w         3                     11
-data_object.export:where                            10w                   21w         4                     10
-data_object.export:exact                            10w                   21w         4                     10
+data_object.iterate                                 10w                   22w         2                     11
+data_object.iterate:where                           10w                   21w         4                     11
+data_object.iterate:exact                           10w                   21w         4                     11
+data_object.iterate:properties                      11w                   20w         3                     12
+data_object.export                                  11w                   25w         3                     12
+data_object.export:where                            10w                   21w         4                     11
+data_object.export:exact                            10w                   21w         4                     11
 reference.add                                         1                    1!         1                      1
 reference.update                                      1                    1!         1                      1
 reference.delete                                      1                    1!         1                      1
@@ -192,12 +192,12 @@ batch.import_objects:skip                             7                    14   
 batch.import_objects:skip_many                        7                    14         6                      9
 batch.update_objects                                  2                     4         5                      5
 batch.update_objects:upsert                           5                     9         8                      8
-batch.update_objects:where                          11w                   18w         7                     14
-batch.update_objects:exact                          11w                   18w         7                     14
+batch.update_objects:where                           18                    25         7                     15
+batch.update_objects:exact                           18                    25         7                     15
 batch.delete_objects                                  5                    9!         3                      5
 batch.delete_objects:all                              5                    14         3                      5
 batch.delete_objects:words                           10                   14!         4                     10
-batch.delete_objects:exact                          16w                   28w         5                     16
+batch.delete_objects:exact                           22                    34         5                     17
 query.get                                            2?                    4?         2                      2
 query.multi_get                                      2?                    4?         2                      2
 query.aggregate                                       2                     4         2                      2
