@@ -9,7 +9,7 @@ from tests.support.cluster import CLASS, DELETION, NODES, QUERY, READY, Asked, e
 from tests.support.stand_ins import URL, answer, disguised
 from tests.unit.conditions.faults import BEFORE, DRAFT, ONE, TWO, NodeWithFaults
 from weaviate.connect.protobuf import decode, encode
-from weaviate.exceptions import WeaviateBaseError
+from weaviate.exceptions import WriteRefusedError
 
 pytestmark = pytest.mark.usefixtures("clock")
 
@@ -162,7 +162,7 @@ class TestAKeyThatMayNotDelete:
     def test_gets_a_refusal_before_it_updates_a_class_with_replicas(self):
         node = self.node()
 
-        with pytest.raises(WeaviateBaseError, match=r'permission delete_data.*accept=\["stale-replica"\]'):
+        with pytest.raises(WriteRefusedError, match=r'permission delete_data.*accept=\["stale-replica"\]'):
             node.client.batch.update_objects(CLASS, {"title": "Old"}, where=DRAFTS)
 
         assert node.objects() == BEFORE
@@ -196,7 +196,7 @@ class TestAKeyThatMayNotReadTheClass:
     def test_gets_a_refusal_if_the_class_has_replicas(self, write):
         node = Node("role")
 
-        with pytest.raises(WeaviateBaseError, match=r'permission read_collections.*accept=\["stale-replica"\]'):
+        with pytest.raises(WriteRefusedError, match=r'permission read_collections.*accept=\["stale-replica"\]'):
             write(node.client.batch, DRAFTS)
 
         assert node.objects() == BEFORE
