@@ -84,6 +84,13 @@ def test_the_name_of_one_property_does_not_mean_the_column_of_another(books, for
     assert books.contents() == {}
 
 
+@pytest.mark.parametrize("name", ["unitPrice", "unit_price"])
+def test_a_renamed_column_gets_the_type_of_its_values_and_not_of_its_former_property(parts, name):
+    parts.load([{"unitPrice": 1}, {"unitPrice": "on request"}], rename={name: "offer"})
+
+    assert parts.column("offer") == ["1", "on request"]
+
+
 def test_a_path_does_not_mean_a_column_with_its_words(books):
     books.load([{"userName": "Ada"}], rename={"user.name": "name"})
 

@@ -14,7 +14,7 @@ from weaviate.files.plan.formats import ColumnFormats
 from weaviate.files.plan.import_plan import ImportPlan, was_empty
 from weaviate.files.plan.row_edits import RowEdits
 from weaviate.files.values.cell_survey import CellSurvey
-from weaviate.files.values.column_names import UUID_COLUMN, ColumnNames
+from weaviate.files.values.column_names import UUID_COLUMN, ColumnFinder, ColumnNames
 from weaviate.files.values.column_survey import ColumnSurvey, survey_rows
 from weaviate.files.values.conversions import DATABASE_NULL, NUMBER_TYPES, TEXT_TYPES
 from weaviate.files.values.type_inference import ValueType
@@ -151,6 +151,9 @@ class PlanMaker:
 
 def _new_survey(plan: ImportPlan, name: str) -> ColumnSurvey:
     """Return a survey that collects only what the class does not tell about a column, such as a new property's type."""
+    if not plan.names.is_renamed(name) and any(map(ColumnFinder([name]).matches, plan.names.roles.renamed)):
+        # The plan meets this column only now, and `rename` spells it in another way.
+        plan = replace(plan, names=ColumnNames([name], plan.properties, plan.request.roles, is_file=False))
     names = plan.names
     is_key = names.may_be_uuid(name)
     is_chosen = name == names.uuid or (name == UUID_COLUMN and plan.request.uuid is None)
