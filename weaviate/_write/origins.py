@@ -164,15 +164,17 @@ def _keep_own_vectors(target: Target, write: Write) -> Flow[None]:
     kept = {name: vectors[name] for name in lacking if name in vectors}
     if not kept:
         return
-    if is_read or not _changes_text(write, stored, (yield from target.definition())):
+    definition = {} if is_read else (yield from target.definition())
+    has_wrong_name = not write.vectors.keys() <= vectors_by_name(definition).keys()  # its own error is clearer
+    if is_read or not _changes_text(write, stored, definition):
         write.vector = vector_argument(kept | write.vectors)
-    elif "erased-values" not in target.connection.accepted:
+    elif not has_wrong_name and "erased-vector" not in target.connection.accepted:
         name = min(kept)
         vector, empty = ("vector", "[]") if name == UNNAMED else (f"vector {name}", f'{{"{name}": []}}')
         raise WriteRefusedError(
             f"this replacement changes a text of {target.class_name} {write.uuid}, and would erase its {vector}, so "
             f"vector searches would miss it. Pass the new or the former one as vector=, or vector={empty} for none. "
-            f"Or use {way_to_accept('erased-values')}"
+            f"Or use {way_to_accept('erased-vector')}"
         )
 
 

@@ -64,6 +64,7 @@ _OTHER_WORDS: dict[str, set[Kind]] = {
     "by-words": set(),  # it stands for `exact=False`
     "early-expiry": set(),
     "empty-rq": set(),
+    "erased-vector": set(),
     "inactive-tenants": set(),
     "no-expiry": {"import", "copy"},
     "stale-replica": set(),

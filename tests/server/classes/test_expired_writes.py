@@ -211,7 +211,7 @@ def test_a_replacement_that_stays_hidden_raises():
     memory = create(client, "_creationTimeUnix", 90)
     store(client, memory, [0])
     seconds += 89
-    client.data_object.replace({"text": "in time"}, memory, uuid_of(0))
+    client.data_object.replace({"text": "in time"}, memory, uuid_of(0), vector=[])
     seconds += 1
 
     with pytest.raises(weaviate.exceptions.WeaviateBaseError, match="stays hidden.* pass upsert=True"):

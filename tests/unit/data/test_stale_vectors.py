@@ -131,7 +131,8 @@ def test_an_unnamed_vector_does_not_replace_a_named_one_beside_it():
     notes.other.schema.update_config("Note", {"vectorConfig": {"body": GIVEN}})
     notes.other.data_object.update({}, "Note", ONE, {"body": OWN})
 
-    notes.own.data_object.replace(VALUES | {"title": "waves"}, "Note", ONE, OTHER)
+    client = notes.own.with_options(accept=["erased-vector"])
+    client.data_object.replace(VALUES | {"title": "waves"}, "Note", ONE, OTHER)
 
     assert (notes.requests[-1].target, notes.vectors()) == ("/v1/batch/objects", {})
 

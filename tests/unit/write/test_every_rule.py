@@ -25,6 +25,12 @@ def is_possible(case, path, container):
 CELLS = [cell for cell in product(CASES, PATHS, sorted(CONTAINERS)) if is_possible(*cell)]
 
 
+@pytest.fixture(autouse=True)
+def _replacements_may_erase_vectors(monkeypatch):
+    """Most cases give one value, and so remove the texts of the own vector. `test_written_back_dicts.py` has that."""
+    monkeypatch.setenv("WEAVIATE_TYPED_ACCEPT", "erased-vector")
+
+
 def error_of(scene, client, case, path, container):
     """Do the write of a case, and return the text of its refusal, or "" if there is none."""
     try:

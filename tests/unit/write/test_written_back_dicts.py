@@ -97,7 +97,7 @@ def test_a_new_or_removed_text_neither_keeps_nor_erases_the_vector_unasked(clien
         client.data_object.replace(values, "Post", ONE)
     assert (read(client)["title"], vector(client)) == ("Tides", VECTOR)
 
-    client.with_options(accept=["erased-values"]).data_object.replace(values, "Post", ONE)
+    client.with_options(accept=["erased-vector"]).data_object.replace(values, "Post", ONE)
     assert vector(client) is None
 
 
