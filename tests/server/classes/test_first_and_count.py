@@ -1,4 +1,4 @@
-"""`first()` and `count()` agree with the pages of the same query, in random queries."""
+"""`first()`, `count()` and `page()` agree with the pages of the same query, in random queries."""
 
 import random
 import warnings
@@ -103,6 +103,16 @@ def all_pages(query, kind):
     return [row for start in range(0, SIZE, size) for row in query.copy().with_offset(start).with_limit(size).do()]
 
 
+def check_page(query, model, rows, kind):
+    offset, limit = (0, SIZE) if kind == "keywords" else (PAGE, PAGE)
+    numbers = model.n.agg.sum
+    page = query.copy().with_offset(offset).with_limit(limit).page(numbers)
+
+    assert sorted(hit.n for hit in page.hits) == sorted(row.n for row in rows[offset : offset + limit]), query
+    assert page.total == len(rows), query
+    assert (page[numbers] or 0) == sum(row.n for row in rows), query
+
+
 def check_random_queries(client, model, seed):
     draw = random.Random(seed)
     client = fill(client, model, draw)
@@ -114,10 +124,13 @@ def check_random_queries(client, model, seed):
         if kind in COUNTABLE:
             rows = all_pages(query, kind)
             assert query.count() == len(rows) == len({row.n for row in rows}), query
+            check_page(query, model, rows, kind)
         else:
             rows = query.do()
             with pytest.raises(QueryValueError, match=r"count\(\)"):
                 query.count()
+            with pytest.raises(QueryValueError, match=r"page\(\).* depth"):
+                query.page()
 
         first = query.first()
         best = [row.n for row in rows if rank(row) == pytest.approx(rank(rows[0]), abs=1e-6)]

@@ -46,11 +46,7 @@ class KeywordAggregate(Workaround):
             raise QueryValueError(
                 f"an aggregate with bm25 is of all objects that have the words: leave {others[0]} out"
             )
-        if unknown := _unknown_parts(request.arguments["bm25"]):
-            raise QueryValueError(
-                f"an aggregate or count() finds keywords by a filter, which can't apply {unknown[0]}: "
-                "give the search a depth, such as 1000"
-            )
+        check_keyword_search(request.arguments["bm25"])
         definition, may_exist = yield from look_up_class(request.class_name, node_first=True)
         if not definition:
             reason = "it does not exist, or you may not read it" if may_exist else "it does not exist"
@@ -62,6 +58,18 @@ class KeywordAggregate(Workaround):
 
 _FIRST_WITH_TOKENS = (1, 37)
 """The first version that has a tokenize endpoint, and whose filters drop stopwords only for `word` tokenization."""
+
+
+def check_keyword_search(search: JsonObject) -> None:
+    """Raise `QueryValueError` if no filter finds the objects of a keyword search, whatever the class is."""
+    if unknown := _unknown_parts(search):
+        raise QueryValueError(
+            f"an aggregate or count() finds keywords by a filter, which can't apply {unknown[0]}: "
+            "give the search a depth, such as 1000"
+        )
+    _operator(section(search, "searchOperator"))
+    if not search.get("query"):
+        raise QueryValueError("bm25.query is empty: leave with_bm25 out to aggregate all objects")
 
 
 def _unknown_parts(search: JsonObject) -> list[str]:
@@ -77,8 +85,6 @@ def _unknown_parts(search: JsonObject) -> list[str]:
 def _keyword_filter(search: JsonObject, definition: JsonObject, release: tuple[int, ...]) -> Flow[JsonObject]:
     """Return a filter for the objects that a keyword search finds in a class."""
     operator = _operator(section(search, "searchOperator"))
-    if not search.get("query"):
-        raise QueryValueError("bm25.query is empty: leave with_bm25 out to aggregate all objects")
     by_analyzer: dict[str, list[str]] = {}
     words: dict[str, list[str]] = {}
     for item in _searched(listed(search.get("properties")), definition):

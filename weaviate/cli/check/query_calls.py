@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from weaviate.cli.check.known_values import Trace
     from weaviate.cli.check.project_files import ParsedFile
 
-TYPED_SENDS = frozenset({"count", "first"})
+TYPED_SENDS = frozenset({"count", "first", "page"})
 """The methods that send only a query for the objects of a typed class."""
 
 SENDS = frozenset({"ast", "build", "do", *TYPED_SENDS})

@@ -160,7 +160,7 @@ def class_argument(start: BuilderCall) -> Any:
 
 
 def _misplaced_sends(start: BuilderCall, steps: Sequence[BuilderCall]) -> list[Problem]:
-    """Report `first` and `count` on a query that lacks them."""
+    """Report `first`, `count` and `page` on a query that lacks them."""
     if start.name == "get" and is_unknown(class_argument(start)):  # a computed class may be a typed one
         return []
     return [
