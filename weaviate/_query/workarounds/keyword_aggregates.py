@@ -29,7 +29,7 @@ class KeywordAggregate(Workaround):
     Symptom: the server does not support `bm25` in aggregates. So the request can't be sent unchanged, and a failed
     lookup raises an error.
     Remedy: turn the words of the search into a filter.
-    Cost: one lookup of the class definition, and one request for the tokens of each tokenization.
+    Cost: one lookup of the class definition, and for a text beyond ASCII one request for each tokenization.
     Limit: a key or an operator of a newer server raises an error, because the filter can't have its effect.
     """
 
@@ -139,6 +139,8 @@ def _words(text: str, item: JsonObject, definition: JsonObject, release: tuple[i
     Stopwords are dropped only if the tokenization is `word`.
     """
     if release < _FIRST_WITH_TOKENS:
+        _check_old_server(text, item, definition)
+    if release < _FIRST_WITH_TOKENS or _is_plain(text, item, definition):
         return _tokenize_locally(text, item, definition)
     # The endpoint drops stopwords from "query" for every tokenization, unlike the search:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/handlers_tokenize.go#L229-L238
@@ -167,16 +169,25 @@ def _tokens(text: str, item: JsonObject, definition: JsonObject) -> Flow[Any]:
     return decode_object(expect(response, context, 200), context)
 
 
-def _tokenize_locally(text: str, item: JsonObject, definition: JsonObject) -> list[str]:
-    """Tokenize a search text in the client, for a server that has no tokenize endpoint.
+def _is_plain(text: str, item: JsonObject, definition: JsonObject) -> bool:
+    """Return True if no table of Unicode and no setting of an analyzer decides the tokens. That saves a request."""
+    has_settings = item.get("textAnalyzer") or section(definition, "invertedIndexConfig").get("stopwordPresets")
+    return text.isascii() and text.isprintable() and item["tokenization"] in TOKENIZERS and not has_settings
 
-    Raises `ServerTooOldError` if a filter on that server can't match what the search would find.
-    """
+
+def _tokenize_locally(text: str, item: JsonObject, definition: JsonObject) -> list[str]:
+    words = dict.fromkeys(filter(None, Analyzer.of(item).tokens(text)))
+    if item["tokenization"] != "word":
+        return list(words)
+    stopwords = stopwords_of(item, section(definition, "invertedIndexConfig"))
+    return [word for word in words if word not in stopwords]
+
+
+def _check_old_server(text: str, item: JsonObject, definition: JsonObject) -> None:
+    """Raise `ServerTooOldError` if a filter on a server before 1.37 can't match what a search finds."""
     needs = f"an aggregate by keywords in {item['name']} needs Weaviate 1.37 or newer"
     if item["tokenization"] not in TOKENIZERS:
         raise ServerTooOldError(f"{needs}: older servers don't tell the tokens of {item['tokenization']}")
-    words = dict.fromkeys(filter(None, Analyzer.of(item).tokens(text)))
     stopwords = stopwords_of(item, section(definition, "invertedIndexConfig"))
-    if item["tokenization"] != "word" and (dropped := words.keys() & stopwords):
+    if dropped := stopwords.intersection(_tokenize_locally(text, item, definition)):
         raise ServerTooOldError(f"{needs}: the search finds the stopword {min(dropped)!r}, which older filters drop")
-    return [word for word in words if word not in stopwords]
