@@ -42,6 +42,7 @@ ANSWERS = "answers"
 PAGES = 10
 OFFER_FIELDS = ["number", "title", "category", "price"]
 CATEGORY, HIGHEST_PRICE = "chairs", 50.0
+FACETS = ("facets of a filter", "facets of a hybrid search at depth 500", "facets of a keyword search")
 
 
 @dataclass
@@ -151,6 +152,16 @@ def _offer_class() -> Any:
     return type("Offer", (wv.Model,), {"__collection__": "Offer", "additional": wv.Additional(), **properties})
 
 
+@cache
+def _case_class() -> Any:
+    """Return the typed class of a support case, with only what a query needs."""
+    wv = import_module("weaviate.classes")
+    properties = {name: wv.Text(name) for name in ("title", "product", "status")}
+    settings = json.dumps({"properties": {name: {"tokenization": "field"} for name in ("product", "status")}})
+    namespace = {"__collection__": "Case", "__settings__": settings, "additional": wv.Additional(), **properties}
+    return type("Case", (wv.Model,), namespace)
+
+
 def _cheapest_typed_offers(client: Any, offset: int, limit: int) -> Any:
     offer = _offer_class()
     return client.query.get(offer).with_sort(offer.price.asc()).with_offset(offset).with_limit(limit).do()
@@ -219,6 +230,7 @@ def _ours(shared: Works, url: str, name: str) -> dict[str, Callable[[], object]]
         "iterate over 5,000 objects": lambda: _read(client.data_object.iterate("Note"), NOTES),
         **_our_new_clients(shared, partial(weaviate.Client, url), near),
         **_our_pages(client),
+        **_our_facets(shared, client),
     }
 
 
@@ -255,6 +267,20 @@ def _our_pages(client: Any) -> dict[str, Pages]:
         ),
         "newest first": pages("Offer", sort={"path": ["added"], "order": "desc"}),
     }
+
+
+def _our_facets(shared: Works, client: Any) -> dict[str, Callable[[], object]]:
+    def page(clause: Callable[[Any, Any], Any]) -> None:
+        case = _case_class()
+        query = clause(client.query.get(case), case).with_limit(PAGE_SIZE)
+        _check_page(query.page(case.product.agg.top_occurrences(10), case.status.agg.top_occurrences(10)).hits)
+
+    clauses: tuple[Callable[[Any, Any], Any], ...] = (
+        lambda query, case: query.with_where(case.status == "open"),
+        lambda query, _: query.with_hybrid("refund", 0.5, next(shared.vectors)[:TICKET_DIMENSIONS], depth=500),
+        lambda query, _: query.with_bm25("refund"),
+    )
+    return {name: partial(page, clause) for name, clause in zip(FACETS, clauses, strict=True)}
 
 
 def _our_new_clients(
@@ -339,6 +365,7 @@ def _version_4(shared: Works, url: str, grpc_port: int) -> dict[str, Callable[[]
         "iterate over 5,000 objects": lambda: _read(notes.iterator(cache_size=BATCH_SIZE), NOTES),
         **_new_clients_of_version_4(shared, connect, near),
         **_pages_of_version_4(client),
+        **_facets_of_version_4(shared, client),
     }
 
 
@@ -368,6 +395,29 @@ def _pages_of_version_4(client: Any) -> dict[str, Pages]:
         "cheapest first, by a required property": pages("Offer", sort=query.Sort.by_property("price")),
         "newest first": pages("Offer", sort=query.Sort.by_property("added", ascending=False)),
     }
+
+
+def _facets_of_version_4(shared: Works, client: Any) -> dict[str, Callable[[], object]]:
+    query = import_module("weaviate.classes").query
+    cases = client.collections.use("Case")
+    top = {"top_occurrences_value": True, "top_occurrences_count": True, "limit": 10}
+    metrics = {"return_metrics": [query.Metrics(name).text(**top) for name in ("product", "status")]}
+
+    def by_filter() -> None:
+        is_open = query.Filter.by_property("status").equal("open")
+        _check_page(cases.query.fetch_objects(filters=is_open, limit=PAGE_SIZE).objects)
+        cases.aggregate.over_all(filters=is_open, **metrics)
+
+    def by_hybrid() -> None:
+        search = {"query": "refund", "alpha": 0.5, "vector": next(shared.vectors)[:TICKET_DIMENSIONS]}
+        _check_page(cases.query.hybrid(**search, limit=PAGE_SIZE).objects)
+        cases.aggregate.hybrid(**search, object_limit=500, **metrics)
+
+    def by_keyword() -> None:
+        _check_page(cases.query.bm25("refund", limit=PAGE_SIZE).objects)
+        cases.aggregate.over_all(filters=query.Filter.by_property("title").equal("refund"), **metrics)
+
+    return dict(zip(FACETS, (by_filter, by_hybrid, by_keyword), strict=True))
 
 
 def _new_clients_of_version_4(
