@@ -20,7 +20,7 @@ from fastapi.responses import JSONResponse
 from pydantic import AwareDatetime, BaseModel, Field
 
 from weaviate.classes import Condition, all_of, pick, require
-from weaviate.exceptions import TenantNotFoundError
+from weaviate.exceptions import ObjectNotFoundError, TenantNotFoundError, WriteRefusedError
 from weaviate.local import HashingVectorizer, echo_generator
 
 from . import notes
@@ -32,6 +32,8 @@ DEPTH = 1000
 PROPERTIES = (Note.title.boost(2), Note.body)
 """The properties in which a search looks for keywords."""
 
+TOP_TAGS = Note.tags.agg.top_occurrences(10)
+
 
 class Draft(BaseModel):
     """A note to store."""
@@ -42,6 +44,12 @@ class Draft(BaseModel):
     written_at: AwareDatetime | None = None
 
 
+class Edit(BaseModel):
+    """The new tags of a note."""
+
+    tags: list[str]
+
+
 class Hit(BaseModel):
     """A note that a search found. Its fields are what the query selects."""
 
@@ -50,9 +58,13 @@ class Hit(BaseModel):
     relevance: float = require(Note.additional.score)
 
 
-class Facets(BaseModel):
-    """The number of notes on all pages of a search, and how many of them have each of the most frequent tags."""
+class Results(BaseModel):
+    """One page of hits, the number of notes on all pages, and how many of them have each of the most frequent tags.
 
+    The total is never higher than `DEPTH`. If it equals `DEPTH`, display it as "1,000 or more".
+    """
+
+    hits: list[Hit]
     total: int
     tags: dict[str, int]
 
@@ -64,6 +76,8 @@ class Search(BaseModel):
     tag: str | None = None
     since: date | None = None
     max_distance: float | None = Field(None, gt=0, le=2)
+    page: int = Field(1, ge=1, le=DEPTH)
+    limit: int = Field(10, ge=1, le=100)
 
     @property
     def where(self) -> Condition[Note] | None:
@@ -71,13 +85,6 @@ class Search(BaseModel):
         is_tagged = Note.tags.contains_any([self.tag]) if self.tag else None
         is_recent = Note.written_at >= self.since if self.since else None
         return all_of([is_tagged, is_recent])
-
-
-class PagedSearch(Search):
-    """A search, with the number and the size of a page."""
-
-    page: int = Field(1, ge=1, le=DEPTH)
-    limit: int = Field(10, ge=1, le=100)
 
 
 class Source(BaseModel):
@@ -137,30 +144,22 @@ async def read_note(client: Client, uuid: UUID) -> Note:
     return note
 
 
+@router.patch("/notes/{uuid}", status_code=204)
+async def edit_note(client: Client, uuid: UUID, edit: Edit) -> None:
+    """Change the tags of a note."""
+    await client.data_object.update(edit, Note, uuid)
+
+
 @router.get("/search")
-async def search(client: Client, wanted: Annotated[PagedSearch, Query()]) -> list[Hit]:
-    """Return a page of a search by keywords and by meaning."""
+async def search(client: Client, wanted: Annotated[Search, Query()]) -> Results:
+    """Return a page of a search by keywords and by meaning, with the total and the facets of all its pages."""
     query = client.query.get(Note).with_where(wanted.where)
     query = query.with_hybrid(
         wanted.words, properties=PROPERTIES, target="meaning", max_vector_distance=wanted.max_distance, depth=DEPTH
     )
     offset = (wanted.page - 1) * wanted.limit
-    return await query.with_offset(offset).with_limit(wanted.limit).into(Hit).do()
-
-
-@router.get("/facets")
-async def facets(client: Client, wanted: Annotated[Search, Query()]) -> Facets:
-    """Count the hits of the same search. The counts are the same for every page, so ask once.
-
-    The total is never higher than `DEPTH`. If it equals `DEPTH`, display it as "1,000 or more".
-    """
-    query = client.query.aggregate(Note).with_where(wanted.where)
-    query = query.with_hybrid(
-        wanted.words, properties=PROPERTIES, target="meaning", max_vector_distance=wanted.max_distance, depth=DEPTH
-    )
-    top_tags = Note.tags.agg.top_occurrences(10)
-    [row] = await query.with_meta_count().with_fields(top_tags).do()
-    return Facets(total=row.count, tags={each.value: each.occurs for each in row[top_tags] or ()})
+    page = await query.with_offset(offset).with_limit(wanted.limit).into(Hit).page(TOP_TAGS)
+    return Results(hits=page.hits, total=page.total, tags=dict(page[TOP_TAGS]))
 
 
 @router.get("/answer")
@@ -179,3 +178,15 @@ app.include_router(router)
 async def unknown_customer(request: Request, _error: TenantNotFoundError) -> JSONResponse:
     """Answer 404 on every route. The first note of a customer creates the tenant."""
     return JSONResponse({"detail": f"{request.path_params['customer']} has no notes"}, 404)
+
+
+@app.exception_handler(ObjectNotFoundError)
+async def unknown_note(request: Request, _error: ObjectNotFoundError) -> JSONResponse:
+    """Answer 404 to the edit of a note that does not exist."""
+    return JSONResponse({"detail": f"there is no note {request.path_params['uuid']}"}, 404)
+
+
+@app.exception_handler(WriteRefusedError)
+async def refused_value(_request: Request, error: WriteRefusedError) -> JSONResponse:
+    """Answer 422 to a value that Weaviate can't store safely, such as a blank tag."""
+    return JSONResponse({"detail": str(error)}, 422)

@@ -24,8 +24,8 @@ def browser(monkeypatch):
 def test_a_customer_finds_only_own_notes(browser):
     uuid = browser.post("/anna/notes", json=TIDES).json()
 
-    hits = browser.get("/anna/search", params={"words": "moon"}).json()
-    tagged = browser.get("/anna/search", params={"words": "moon", "tag": "sea"}).json()
+    hits = browser.get("/anna/search", params={"words": "moon"}).json()["hits"]
+    tagged = browser.get("/anna/search", params={"words": "moon", "tag": "sea"}).json()["hits"]
     note = browser.get(f"/anna/notes/{uuid}").json()
 
     assert [hit["title"] for hit in hits] == ["Tides", "Bread"]
@@ -41,8 +41,19 @@ def test_hits_and_facets_begin_with_the_given_day(browser):
     browser.post("/anna/notes", json={"title": "Eels", "body": "At new moon", "written_at": "2024-03-30T23:00:00Z"})
     search = {"words": "moon", "since": "2024-03-31"}
 
-    assert [hit["title"] for hit in browser.get("/anna/search", params=search).json()] == ["Tides"]
-    assert browser.get("/anna/facets", params=search).json() == {"total": 1, "tags": {"sea": 1}}
+    found = browser.get("/anna/search", params=search).json()
+
+    assert [hit["title"] for hit in found.pop("hits")] == ["Tides"]
+    assert found == {"total": 1, "tags": {"sea": 1}}
+
+
+def test_an_edit_is_stored_or_gets_the_status_of_its_error(browser):
+    uuid = browser.post("/anna/notes", json=TIDES).json()
+
+    assert browser.patch(f"/anna/notes/{uuid}", json={"tags": ["moon"]}).status_code == 204
+    assert browser.patch(f"/anna/notes/{uuid}", json={"tags": [" "]}).status_code == 422
+    assert browser.patch(f"/ben/notes/{uuid}", json={"tags": ["mine"]}).json() == {"detail": f"there is no note {uuid}"}
+    assert browser.get(f"/anna/notes/{uuid}").json()["tags"] == ["moon"]
 
 
 def test_its_program_prints_two_pages_and_the_facets(monkeypatch, capsys):
@@ -53,7 +64,7 @@ def test_its_program_prints_two_pages_and_the_facets(monkeypatch, capsys):
 
     main()
 
-    assert capsys.readouterr().out.splitlines() == ["1 ['Tides']", "2 ['Eels']", "{'total': 2, 'tags': {'sea': 2}}"]
+    assert capsys.readouterr().out.splitlines() == ["1 ['Tides'] 2 {'sea': 2}", "2 ['Eels'] 2 {'sea': 2}"]
 
 
 def test_the_model_reads_the_notes(browser):

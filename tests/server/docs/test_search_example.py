@@ -110,7 +110,7 @@ def notes_of(client, customer):
 def all_pages(browser, **search):
     hits = []
     for page in count(1):
-        found = browser.get("/anna/search", params=search | {"page": page, "limit": 100}).json()
+        found = browser.get("/anna/search", params=search | {"page": page, "limit": 100}).json()["hits"]
         if not found:
             return hits
         assert len(hits) % 100 == 0, "only the last page is short"
@@ -120,12 +120,12 @@ def all_pages(browser, **search):
 @pytest.mark.parametrize(("tag", "total"), [("", DEPTH), ("open", 300)])
 def test_pages_total_and_facets_agree(browser, client, tag, total):
     hits = all_pages(browser, words="printer", tag=tag)
-    facets = browser.get("/anna/facets", params={"words": "printer", "tag": tag}).json()
+    first = browser.get("/anna/search", params={"words": "printer", "tag": tag}).json()
 
     notes = notes_of(client, "anna")
     tags = Counter(each for hit in hits for each in notes[hit["id"]]["properties"]["tags"])
     assert len({hit["id"] for hit in hits}) == len(hits) == total
-    assert facets == {"total": total, "tags": tags}
+    assert first == {"hits": hits[:10], "total": total, "tags": tags}
     assert sum("printer" in hit["title"] for hit in hits) == (100 if tag else 400)
     assert [hit["relevance"] for hit in hits] == sorted((hit["relevance"] for hit in hits), reverse=True)
 
@@ -135,10 +135,10 @@ def test_a_distance_leaves_out_notes_that_are_about_something_else(browser):
 
     hits = all_pages(browser, **search)
 
-    assert 0 < len(hits) == browser.get("/anna/facets", params=search).json()["total"] < DEPTH
+    assert 0 < len(hits) == browser.get("/anna/search", params=search).json()["total"] < DEPTH
 
 
-@pytest.mark.parametrize("route", ["search?words=a", "facets?words=a", "notes/6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"])
+@pytest.mark.parametrize("route", ["search?words=a", "notes/6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"])
 def test_an_unknown_customer_gets_404(browser, route):
     response = browser.get(f"/nobody/{route}")
 
