@@ -13,6 +13,9 @@ LOWERED = {
     "weaviate._query.workarounds.pages._FEWEST_BITS": 1,
     "weaviate._query.workarounds.sort_bounds._EXTRA_OBJECTS": 2,
     "weaviate._query.workarounds.sorts._SMALLEST_DEFAULT_LIMIT": 2,
+    "weaviate._query.workarounds.sorts.FEW": 3,
+    "weaviate._query.workarounds.sorts._LARGE_CLASS": 5,
+    "weaviate._query.workarounds.sorts._LEAST_WITH_VALUE": 0,
     # A write by words has more matches than its first lookup reads.
     "weaviate._query.stored_texts._SAMPLE": 3,
     # Counts reach a limit.
