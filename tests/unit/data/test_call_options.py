@@ -67,11 +67,7 @@ def test_an_overload_that_is_written_out_has_the_parameters_of_its_method(method
 
 
 def test_every_type_of_options_is_compared():
-    declared = {name for name, kind in inspect.getmembers(call_options, inspect.isclass) if name[0] != "_"}
+    classes = inspect.getmembers(call_options, inspect.isclass)
+    declared = {name for name, kind in classes if name[0] != "_" and kind.__module__ == call_options.__name__}
 
-    assert {options_of(each.values[1])[0] for each in OVERLOADS} == declared - {
-        "Any",
-        "Generic",
-        "TypeVar",
-        "TypedDict",
-    }
+    assert {options_of(each.values[1])[0] for each in OVERLOADS} == declared - {"TypedDict"}
