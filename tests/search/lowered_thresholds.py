@@ -1,6 +1,22 @@
 """The client's thresholds, lowered so that a class of a few objects takes the paths of a large one."""
 
-LOWERED = {
+FOR_TEXTS = {
+    # A write by words has more matches than its first lookup reads.
+    "weaviate._query.stored_texts._SAMPLE": 3,
+    # An aggregate can't list all texts, and one query can't list all candidates.
+    "weaviate._query.stored_texts._OTHER_TEXTS": 2,
+    "weaviate._query.stored_texts._TEXTS_IN_RANGE": 12,
+    "weaviate._query.stored_texts.FEW": 2,
+    "weaviate._query.stored_texts.MOST_RESULTS": 12,
+    "weaviate.data.match_finder.MOST_RESULTS": 40,
+    # A page is not among its first candidates.
+    "weaviate._query.workarounds.whole_texts._FIRST_CANDIDATES": 5,
+    "weaviate._query.workarounds.whole_texts._GROWTH": 2,
+    "weaviate._query.workarounds.whole_texts.MOST_RESULTS": 30,
+}
+"""The thresholds of typed conditions on texts that the server splits into words."""
+
+LOWERED = FOR_TEXTS | {
     # Objects that the null index lacks are listed up to this number. Above it, filters describe them.
     "weaviate._query.look_ups.FEW": 3,
     "weaviate._query.workarounds.null_filters.FEW": 3,
@@ -16,8 +32,6 @@ LOWERED = {
     "weaviate._query.workarounds.sorts.FEW": 3,
     "weaviate._query.workarounds.sorts._LARGE_CLASS": 5,
     "weaviate._query.workarounds.sorts._LEAST_WITH_VALUE": 0,
-    # A write by words has more matches than its first lookup reads.
-    "weaviate._query.stored_texts._SAMPLE": 3,
     # Counts reach a limit.
     "weaviate._query.workarounds.negations.MOST_RESULTS": 20,
     "weaviate._core.server_faults.GEO_MATCHES": 10,

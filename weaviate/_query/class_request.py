@@ -64,6 +64,8 @@ class ClassRequest(SelectedField):
     """True if the rewritten filter may match objects that are written later and don't match the user's filter."""
     text_check: TextCheck | None = None
     """Given if a "Write" must be refused when words and whole texts select different objects."""
+    may_list: bool = False
+    """True if the caller of a "Write" can list the matches itself, which `NeedsListError` asks for."""
     checked: Checked | None = None
     """The matches of a "Write", if a workaround has listed them all. The write must reach no other object."""
     required: frozenset[str] = frozenset()

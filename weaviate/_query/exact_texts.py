@@ -10,13 +10,14 @@ from dataclasses import dataclass
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, TypeAlias
 
-from weaviate._core.definitions import data_type_of, has_any_index, properties_by_name, section
+from weaviate._core.definitions import data_type_of, has_any_index, has_filterable_index, properties_by_name, section
 from weaviate._core.objects import COMPARISONS, RANGES
 from weaviate._core.server_faults import has_change
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, Whole, WholeField, Words, like_pattern, stopwords_of
-from weaviate._query.conditions import by_uuids, combined, conditions, listed
+from weaviate._query.conditions import FIRST_WITH_NOT, by_uuids, combined, conditions, listed
 from weaviate.exceptions import QueryTypeError, QueryValueError
 from weaviate.gql.where import METADATA
+from weaviate.search.fields import EnumName
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -37,6 +38,9 @@ _FIRST_WITH_STOPWORDS_ONLY_IN_WORDS = ((1, 31, 19), (1, 32, 16), (1, 33, 4))
 """Older servers drop stop words from a filter for every tokenization, also for "field":
 https://github.com/weaviate/weaviate/blob/v1.30.23/adapters/repos/db/inverted/searcher.go#L597
 """
+
+_FIRST_WITH_STOPWORDS_IN_LIKE = (1, 37)
+"""Older servers drop a stop word from the pattern of Like too, unless it has a wildcard."""
 
 Simplified: TypeAlias = "JsonObject | bool"
 """A filter, or True if every object matches, or False if none does."""
@@ -86,6 +90,16 @@ class TextCondition:
         return "." in self.path[-1]
 
     @property
+    def can_split(self) -> bool:
+        """True if the client has the tokenizer. The others need a dictionary, which may be disabled on the server."""
+        return self.definition.get("tokenization") in TOKENIZERS
+
+    @property
+    def has_known_words(self) -> bool:
+        """True if the client has read the property's definition, and knows by which words its index finds a text."""
+        return bool(_property_at(self.path[-1], self.owner)) and self.can_split and has_any_index(self.definition)
+
+    @property
     def selection(self) -> list[str]:
         """The GraphQL fields that `texts` reads."""
         return _selection([self.path])
@@ -126,17 +140,56 @@ class TextCondition:
 
     def finds_all_matches(self, release: Release) -> bool:
         """Return True if the server's word comparison is guaranteed to find every object that matches exactly."""
-        definition = self.definition
-        if self.operator not in POSITIVE_OPERATORS or not has_any_index(definition):
+        if self.operator not in POSITIVE_OPERATORS or not has_any_index(self.definition):
             return False
-        # The other tokenizers need a dictionary, which may be disabled on the server.
-        return definition.get("tokenization") in TOKENIZERS and not self.wordless(release)
+        return self.can_split and not self.wordless(release)
+
+    def with_words(
+        self, texts: Collection[str], release: Release, *, needs_all: bool = False, finds_blanks: bool = False
+    ) -> Simplified:
+        """Return a filter by words that finds every object with one of the `texts`, or with all of them.
+
+        With `finds_blanks`, it narrows the objects also for a text without any word, by reading the whole index.
+        """
+        wordless = sorted(each for each in texts if self.can_split and not self.words_of(each, release))
+        parts = [self._without_equal(each, release, finds_blanks=finds_blanks) for each in wordless]
+        match [*map(Words, sorted({*texts}.difference(wordless)))]:
+            case [one]:
+                parts.append(self._condition("Equal", one))
+            case [_, *_] as several:
+                parts.append(self._condition("ContainsAll" if needs_all else "ContainsAny", several))
+            case _:
+                pass
+        return joined("And" if needs_all else "Or", parts)
+
+    def _without_equal(self, text: str, release: Release, *, finds_blanks: bool) -> Simplified:
+        """Return a filter that finds a text of only stop words or punctuation, which Equal rejects."""
+        if not self.has_known_words or self.definition["tokenization"] == "trigram":
+            return True
+        if words := [word for word in Analyzer.of(self.definition).tokens(text) if word]:
+            end = "" if release >= _FIRST_WITH_STOPWORDS_IN_LIKE else "*"
+            return self._condition("Like", Words(" ".join(word + end for word in words)))
+        has_one_text = self.is_split and not self.is_list and len(self.path) == 1
+        # A searchable index alone still finds an updated object by its old words.
+        if finds_blanks and has_one_text and release >= FIRST_WITH_NOT and has_filterable_index(self.definition):
+            return combined("Not", self._condition("Like", Words("*")))
+        return True
+
+    def _condition(self, operator: str, value: Words | list[Words]) -> JsonObject:
+        return {"path": self.path, "operator": EnumName(operator), "valueText": value}
+
+    def sharing_words(self, others: Iterable[str], release: Release) -> set[str]:
+        """Return those of some texts by which `with_words` can find a list, alone or with its other items."""
+        if not self.has_known_words:
+            return {*others}
+        tokens = Analyzer.of(self.definition).tokens
+        words = {word for value in self.values for word in tokens(value)}
+        starts = tuple(word for value in self.wordless(release) for word in tokens(value))
+        return {each for each in others if any(word in words or word.startswith(starts) for word in tokens(each))}
 
     def wordless(self, release: Release) -> set[str]:
         """Return the values that are known to have only stop words or punctuation. The server rejects or drops them."""
-        if self.definition.get("tokenization") not in TOKENIZERS:
-            return set()
-        return {text for text in self.values if not self.words_of(text, release)}
+        return {text for text in self.values if self.can_split and not self.words_of(text, release)}
 
     def words_of(self, text: str, release: Release) -> list[str]:
         """Return the tokens that the server compares for a value of the filter."""
@@ -225,8 +278,7 @@ def _is_comparable(text: TextCondition) -> bool:
         return False  # uuids and dates also take valueText
     if text.operator not in RANGES:
         return True
-    # Some tokenizations only the server can apply.
-    return text.definition.get("tokenization") in TOKENIZERS and not is_list(_value(text.clause))
+    return text.can_split and not is_list(_value(text.clause))
 
 
 def typed_texts(
@@ -289,6 +341,8 @@ class ExactFilter:
         def widen(text: TextCondition, is_negated: bool) -> Simplified:
             if not is_negated and text.finds_all_matches(release):
                 return _by_words(text.clause)
+            if not is_negated and text.operator in POSITIVE_OPERATORS and text.has_known_words:
+                return text.with_words(text.values, release, needs_all=text.operator == "ContainsAll")
             return not is_negated  # the constant that keeps every object as a candidate
 
         where = self._with_texts(widen)
@@ -335,9 +389,13 @@ class ExactFilter:
             if "operands" not in where:
                 return replace(texts[id(where)], is_negated) if id(where) in texts else where
             is_negated ^= where["operator"] == "Not"
-            return _joined(where["operator"], [visit(each, is_negated=is_negated) for each in where["operands"]])
+            return joined(where["operator"], [visit(each, is_negated=is_negated) for each in where["operands"]])
 
         return visit(self._where, is_negated=False)
+
+
+class NeedsListError(Exception):
+    """Words would let a deletion reach other texts, so it must list its matches page by page. Nothing was sent."""
 
 
 class TextPages(Protocol):
@@ -371,7 +429,7 @@ def _matches(row: JsonObject, text: TextCondition, _is_negated: bool) -> bool:
     return text.matches(row)
 
 
-def _joined(operator: str, operands: list[Simplified]) -> Simplified:
+def joined(operator: str, operands: list[Simplified]) -> Simplified:
     """Join operands with And, Or or Not, and simplify the constants True and False away.
 
     For example, `a And True` is `a`, and `a And False` is False.

@@ -3,24 +3,57 @@
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING
+from dataclasses import replace
+from typing import TYPE_CHECKING, NamedTuple
 
-from weaviate._core.definitions import expiry_filter, expiry_property, has_several_shards, replication_factor
-from weaviate._core.tokenization import TOKENIZERS, Analyzer
-from weaviate._query.conditions import listed, lone_range, narrowed, read_whole, required_filters, sort_key
-from weaviate._query.look_ups import UUID
+from weaviate._core.definitions import (
+    expiry_filter,
+    expiry_property,
+    has_several_shards,
+    has_tenants,
+    replication_factor,
+    section,
+)
+from weaviate._core.objects import RANGES
+from weaviate._core.tokenization import Analyzer
+from weaviate._core.uuids import PackedUuids
+from weaviate._query.conditions import (
+    FIRST_WITH_NOT,
+    every_object,
+    listed,
+    lone_range,
+    narrowed,
+    negation,
+    no_object,
+    read_whole,
+    required_filters,
+    sort_key,
+)
+from weaviate._query.exact_texts import ExactFilter, joined
+from weaviate._query.look_ups import FEW, UUID, uuids_of
+from weaviate.search.thresholds import MOST_RESULTS
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterable, Sequence
 
+    from weaviate._core.server_faults import Release
     from weaviate._query.class_request import Rows
-    from weaviate._query.exact_texts import TextCondition
+    from weaviate._query.exact_texts import Simplified, TextCondition
     from weaviate._query.look_ups import LookUps
     from weaviate._query.staged_query import StageFlow
+    from weaviate._query.word_filters import WordFilter
     from weaviate.types import JsonObject
 
 _SAMPLE = 100
 """A write first reads the texts of this many matches. Most writes have fewer, and need no other lookup."""
+
+_OTHER_TEXTS = 100
+"""The number of other texts that an aggregate lists beside those of a condition."""
+
+_TEXTS_IN_RANGE = 2000
+"""A range is rewritten as a list of the stored texts if the property has at most this many, as five years have days."""
+
+_GROUPS = 10
 
 _PREFIX = re.compile(r"[^*?]+\**")
 
@@ -63,19 +96,122 @@ def lists_all_targets(server: LookUps) -> bool:
     return not expiry_filter(definition) and replication_factor(definition) == 1
 
 
+class Tally(NamedTuple):
+    """The most frequent texts of some objects, each with its number of occurrences, and the number of the objects."""
+
+    occurrences: dict[str, int]
+    objects: int
+    is_complete: bool
+
+    @staticmethod
+    def selection(name: str, most: int) -> str:
+        """Return the field of an aggregate that lists up to `most` texts of a property, and shows if it has more."""
+        return f"{name}{{topOccurrences(limit:{most + 1}){{value occurs}}}}"
+
+    @classmethod
+    def of(cls, rows: Rows, key: str, most: int) -> Tally:
+        """Read the answer to an aggregate that has the `selection` under `key`."""
+        top = [each for row in rows for each in listed(section(row, key).get("topOccurrences"))]
+        objects = sum(section(row, "meta").get("count") or 0 for row in rows)
+        return cls({each["value"] or "": each["occurs"] for each in top}, objects, len(top) <= most)
+
+
+def most_texts(text: TextCondition) -> int:
+    """Return how many texts to list for a condition. The server compares each stored text with all listed ones."""
+    return _TEXTS_IN_RANGE if text.operator in RANGES else _OTHER_TEXTS + 2 * len(text.values)
+
+
+def tally(server: LookUps, text: TextCondition, where: JsonObject) -> StageFlow[Tally]:
+    """Return the texts that the matches of `where` have in the property of a condition. It takes one aggregate."""
+    name, most = text.path[-1], most_texts(text)
+    return Tally.of((yield from server.aggregate(f"meta{{count}} {Tally.selection(name, most)}", where)), name, most)
+
+
 def has_no_other_texts(server: LookUps, text: TextCondition, where: JsonObject) -> StageFlow[bool]:
-    """Return True if no other text among the matches of `where` has a word of a condition. It takes one aggregate."""
-    stored = yield from server.distinct(text.path[-1], where)
-    if stored is None:
+    """Return True if an aggregate shows that no other text among the matches of `where` has a word of a condition."""
+    stored = yield from tally(server, text, where)
+    others = text.sharing_words(stored.occurrences.keys() - text.values, server.release)
+    return stored.is_complete and not others and _has_own_words(text)
+
+
+def narrowed_by_stored(server: LookUps, words: WordFilter, scope: Simplified) -> StageFlow[WordFilter]:
+    """Return the filter with what an aggregate shows about the texts of its candidates within `scope`."""
+    text = words.text
+    is_single = not text.is_list and len(text.path) == 1
+    if not _has_own_words(text) or (not is_single and words.candidates is True):
+        return words
+    if len(text.path) > 1:  # an aggregate can't follow a cross-reference, so it asks about all possible targets
+        server = server.of_class(text.path[-2], server.tenant if has_tenants(text.owner) else None)
+        text = replace(text, clause=text.clause | {"path": text.path[-1:]})
+        candidates = text.with_words(text.values, server.release)
+    else:
+        candidates = joined("And", [scope, words.candidates])
+    stored = yield from tally(server, text, as_filter(candidates, server.release))
+    if is_single:
+        may_have_nulls = words.candidates is True or bool(text.wordless(server.release))
+        has_nulls = may_have_nulls and sum(stored.occurrences.values()) < stored.objects
+        narrower = words.beside(stored.occurrences.keys() - text.values, are_all=stored.is_complete and not has_nulls)
+        if stored.is_complete or narrower.excluded == words.excluded or words.excluded:
+            return narrower
+        return (yield from narrowed_by_stored(server, narrower, scope))  # the rarer texts may have these words too
+    if stored.is_complete or not text.is_list or len(text.values) * FEW > stored.objects:
+        return words.beside(stored.occurrences.keys() - text.values, are_all=stored.is_complete)
+    for value in sorted(text.values):
+        where = as_filter(joined("And", [candidates, text.with_words([value], server.release)]), server.release)
+        number = stored.objects if len(text.values) == 1 else (yield from server.count(where))
+        if number and (yield from _lists_with(server, text, value, where)) < number:
+            return words
+    return replace(words, doubted=False)
+
+
+def _has_own_words(text: TextCondition) -> bool:
+    """Return False for a ContainsAll in which one item can stand in for another, or has no word."""
+    if text.operator != "ContainsAll":
+        return True
+    if not text.can_split:
         return False
-    if text.definition.get("tokenization") not in TOKENIZERS:
-        return stored <= text.values and text.operator != "ContainsAll"
-    words_in = Analyzer.of(text.definition).tokens
-    words = [word for value in text.values for word in {*words_in(value)}]
-    if text.operator == "ContainsAll" and len({*words}) < len(words):  # one item can then stand in for another
-        return False
-    # The other items of a list are among the texts too.
-    return {*words}.isdisjoint(word for each in stored - text.values for word in words_in(each))
+    tokens = [{*Analyzer.of(text.definition).tokens(value)} for value in text.values]
+    return all(tokens) and len(set[str]().union(*tokens)) == sum(map(len, tokens))
+
+
+def _lists_with(server: LookUps, text: TextCondition, item: str, where: JsonObject) -> StageFlow[int]:
+    """Return how many matches of `where` have an item, or less if it is rare. Unlike a tally, groups count lists."""
+    groups = yield from server.aggregate("groupedBy{value} meta{count}", where, groupBy=text.path, limit=_GROUPS)
+    return sum(group["meta"]["count"] for group in groups if group["groupedBy"]["value"] == item)
+
+
+def compared(server: LookUps, text: TextCondition, where: Simplified) -> StageFlow[tuple[PackedUuids, PackedUuids]]:
+    """Read the texts of all matches of `where`. Return the uuids of those that satisfy a condition, and of the rest."""
+    matches, others = PackedUuids(), PackedUuids()
+
+    def compare(rows: Iterable[JsonObject]) -> None:
+        verdicts = [(row, text.matches(row)) for row in rows]
+        matches.extend(uuids_of(row for row, is_match in verdicts if is_match))
+        others.extend(uuids_of(row for row, is_match in verdicts if not is_match))
+
+    given = None if where is True else as_filter(where, server.release)
+    number = yield from server.count(given)
+    if number < MOST_RESULTS:
+        # Expired objects leave a page short, so only the count shows that the page had room for all matches.
+        rows, limit = yield from server.first_rows(with_expiry_and_uuid(server, text.selection), where=given)
+        if max(number, len(rows)) < limit:
+            compare(rows)
+            return matches, others
+    from weaviate.data.match_finder import TextReader  # which sends its pages through the stages
+
+    pages = TextReader(server.connection, server.class_name, server.tenant, given, ExactFilter(text.clause, [text]))
+    while (page := (yield from pages.next_rows())) is not None:
+        compare(page.values())
+    return matches, others
+
+
+def as_filter(where: Simplified, release: Release) -> JsonObject:
+    """Return a filter whose matches the server reads completely, in the order in which it has stored them."""
+    if where is False:
+        return no_object()
+    if where is True:
+        where = negation(no_object()) if release >= FIRST_WITH_NOT else every_object()
+    return read_whole(where) if lone_range(where) else where
 
 
 def all_have_prefix(server: LookUps, text: TextCondition, where: JsonObject) -> StageFlow[bool]:

@@ -9,6 +9,7 @@ from functools import reduce
 from typing import TYPE_CHECKING, Any, Generic, NoReturn, cast
 
 from weaviate._core.arguments import class_name_of
+from weaviate._core.tokenization import Whole
 from weaviate.classes.property import original_of
 from weaviate.classes.property_paths import R, Selectable, first_property
 from weaviate.types import is_list_or_tuple, is_mapping
@@ -106,12 +107,27 @@ def all_of(conditions: Iterable[Condition[R] | AnyDict | None]) -> Condition[R] 
 def any_of(conditions: Iterable[Condition[R] | AnyDict | None]) -> Condition[R]:
     """Combine typed filters and dicts with Or, skipping None. Raises `ValueError` if none is left: nothing matches.
 
-    With a dict, a checker may need the list's type, as in `all_of`.
+    Several `==` on one text become one `contains_any`. With a dict, a checker may need the list's type: see `all_of`.
     """
     given = _conditions(conditions)
     if not given:
         raise ValueError("any_of needs at least one filter: with none, no object matches, so skip the query")
-    return reduce(lambda first, second: first | second, given)
+    groups: dict[object, list[Condition[R]]] = {}
+    for position, each in enumerate(given):
+        where = each.content if isinstance(each, Condition) else {}
+        is_equal_text = where.get("operator") == "Equal" and isinstance(where.get("valueText"), Whole)
+        groups.setdefault(tuple(where["path"]) if is_equal_text else position, []).append(each)
+    return reduce(lambda first, second: first | second, map(_as_one, groups.values()))
+
+
+def _as_one(equalities: list[Condition[R]]) -> Condition[R]:
+    """Join `==` on one text. If the server splits the text into words, each condition costs a request."""
+    first, *others = equalities
+    if not others:
+        return first
+    texts = [each.content["valueText"] for each in equalities]
+    sources = tuple(source for each in equalities for source in each._sources)
+    return Condition(first.content | {"operator": "ContainsAny", "valueText": texts}, sources)
 
 
 class Ordering(Generic[R]):

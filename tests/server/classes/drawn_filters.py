@@ -53,6 +53,7 @@ class Column:
     data_type: str
     pool: list[Any]
     tokenization: str | None = None
+    has_word_ranges: bool = False
 
     @property
     def is_list(self):
@@ -80,6 +81,14 @@ COLUMNS = [
     Column("until", "date", DATES),
     Column("days", "date[]", DATES),
 ]
+DAYS = ["2025-01-11", "2025-11-01", "2025-11-11", "2025-11-30", "2024-12-31", "2026-01-01", "2025-11", "it", ""]
+SPLIT_TEXTS = [
+    Column("title", "text", TEXTS, "word", has_word_ranges=True),
+    Column("plan", "text", ["Pro", "pro", "Pro Plus", "Pro Free", "Free", "IT", "IT desk", "item", ""], "word"),
+    Column("day", "text", DAYS, "word", has_word_ranges=True),
+    Column("tags", "text[]", TEXTS, "word", has_word_ranges=True),
+    Column("size", "int", INTS[1:6]),
+]
 
 
 @dataclass(frozen=True)
@@ -100,12 +109,16 @@ def plain(value):
     return datetime.combine(value, time(), UTC) if type(value) is date else value
 
 
+def words_of(text):
+    return re.findall(r"[^\W_]+", text.lower())
+
+
 def words_in(value):
-    return {word for text in items(value) for word in re.findall(r"[^\W_]+", text.lower())}
+    return {word for text in items(value) for word in words_of(text)}
 
 
-def draw_condition(draw, model, *, has_not):
-    column = draw.choice(COLUMNS)
+def draw_condition(draw, model, columns, *, has_not):
+    column = draw.choice(columns)
     name = column.name
     expression = getattr(model, name)
     pool = LIMITS if column.pool is DATES else column.pool
@@ -126,6 +139,14 @@ def draw_condition(draw, model, *, has_not):
     def in_range():
         symbol, compare = draw.choice([*RANGES.items()])
         return compared(symbol, compare, lambda stored: any(compare(each, plain(value)) for each in items(stored)))
+
+    def in_word_range():
+        symbol, compare = draw.choice([*RANGES.items()])
+
+        def matches(stored):
+            return any(words and compare(words, words_of(value)) for words in map(words_of, items(stored)))
+
+        return compared(symbol, compare, matches)
 
     def has_words():
         word = draw.choice(WORDS)
@@ -148,20 +169,20 @@ def draw_condition(draw, model, *, has_not):
     if not column.is_list:
         kinds += [equality] * 3
     if column.tokenization == "word":
-        kinds += [has_words]
+        kinds += [has_words] + [in_word_range] * 2 * column.has_word_ranges
     elif column.data_type != "boolean":
         kinds += [in_range] * (6 if column.pool is DATES else 2)
     return draw.choice(kinds)()
 
 
-def draw_filter(draw, model, *, has_not, depth=3):
+def draw_filter(draw, model, columns, *, has_not, depth=3):
     kind = draw.choice(["condition", "condition", "&", "|", "~" if has_not else "&"]) if depth else "condition"
     if kind == "condition":
-        return draw_condition(draw, model, has_not=has_not)
-    left = draw_filter(draw, model, has_not=has_not, depth=depth - 1)
+        return draw_condition(draw, model, columns, has_not=has_not)
+    left = draw_filter(draw, model, columns, has_not=has_not, depth=depth - 1)
     if kind == "~":
         return Filter(~left.typed, f"~({left.code})", lambda row: not left.matches(row))
-    right = draw_filter(draw, model, has_not=has_not, depth=depth - 1)
+    right = draw_filter(draw, model, columns, has_not=has_not, depth=depth - 1)
     join = operator.and_ if kind == "&" else operator.or_
     code = f"({left.code}) {kind} ({right.code})"
     return Filter(join(left.typed, right.typed), code, lambda row: join(left.matches(row), right.matches(row)))
@@ -170,13 +191,13 @@ def draw_filter(draw, model, *, has_not, depth=3):
 class Scene:
     """A class with drawn objects. Each call returns the numbers `n` of the objects that a filter has reached."""
 
-    def __init__(self, client, definition, draw, objects):
+    def __init__(self, client, definition, draw, objects, columns):
         self.client, self.model = client, typed(definition)
         self.name = definition["class"]
         # A part of each pool lets some classes have no far date, and no texts that share their words.
-        pools = {each.name: draw.sample(each.pool, draw.randint(2, len(each.pool))) for each in COLUMNS}
+        pools = {each.name: draw.sample(each.pool, draw.randint(2, len(each.pool))) for each in columns}
         self.rows = [
-            {"n": n} | {each.name: each.draw_value(draw, pools[each.name]) for each in COLUMNS} for n in range(objects)
+            {"n": n} | {each.name: each.draw_value(draw, pools[each.name]) for each in columns} for n in range(objects)
         ]
         self.updates = 0
 
@@ -200,6 +221,10 @@ class Scene:
     def count(self, where):
         return self.client.query.get(self.model).with_where(where).count()
 
+    def total(self, where):
+        total = self.model.n.agg.sum
+        return self.client.query.aggregate(self.model).with_where(where).with_fields(total).do()[0][total] or 0
+
     def iterate(self, where):
         return sorted(each.n for each in self.client.data_object.iterate(self.model, where=where))
 
@@ -219,8 +244,8 @@ class Scene:
     def differences(self, drawn):
         """Yield a line for each call that does not reach what the filter means."""
         meant = [row["n"] for row in self.rows if drawn.matches(row)]
-        expected = {self.page: meant[2:7], self.count: len(meant)}
-        for call in self.read, self.page, self.count, self.iterate, self.update, self.delete:
+        expected = {self.page: meant[2:7], self.count: len(meant), self.total: sum(meant)}
+        for call in self.read, self.page, self.count, self.total, self.iterate, self.update, self.delete:
             try:
                 reached = call(drawn.typed)
             except WeaviateBaseError as error:
@@ -229,22 +254,22 @@ class Scene:
                 yield f"{call.__name__} by {drawn.code}: {reached}, and not {expected.get(call, meant)}"
 
 
-def differences(client, version, seed, *, filters, objects=24, **settings):
+def differences(client, version, seed, *, filters, objects=24, columns=COLUMNS, **settings):
     """Return a line for each call that disagrees with Python. `settings` are those of the class."""
     draw = Random(seed)
     definition = {
         "class": f"Test{uuid4().hex}",
         "vectorizer": "none",
         "invertedIndexConfig": {"indexNullState": True},
-        "properties": [prop("n", "int"), prop("mark", "int"), *(each.definition() for each in COLUMNS)],
+        "properties": [prop("n", "int"), prop("mark", "int"), *(each.definition() for each in columns)],
         **settings,
     }
     client.schema.create_class(definition)
     try:
         client.batch.consistency_level = "ALL"  # a query asks only one replica
-        scene = Scene(client, definition, draw, objects)
+        scene = Scene(client, definition, draw, objects, columns)
         scene.store(range(objects))
-        drawn = [draw_filter(draw, scene.model, has_not=version >= FIRST_WITH_NOT) for _ in range(filters)]
+        drawn = [draw_filter(draw, scene.model, columns, has_not=version >= FIRST_WITH_NOT) for _ in range(filters)]
         return [f"seed {seed}: {line}" for each in drawn for line in scene.differences(each)]
     finally:
         client.schema.delete_class(definition["class"])

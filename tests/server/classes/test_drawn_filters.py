@@ -2,7 +2,9 @@
 
 import pytest
 
-from tests.server.classes.drawn_filters import differences
+from tests.search.lowered_thresholds import FOR_TEXTS
+from tests.search.program_parts import lowered
+from tests.server.classes.drawn_filters import SPLIT_TEXTS, differences
 from tests.support.definitions import prop
 from tests.support.expiring_classes import typed
 
@@ -17,6 +19,15 @@ pytestmark = [
 @pytest.mark.parametrize("seed", range(3))
 def test_every_call_reaches_the_objects_that_a_typed_filter_means(client, back_end, seed):
     assert differences(client, back_end.version, seed, filters=8) == []
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
+@pytest.mark.parametrize("shards", [1, 2])
+def test_split_texts_agree_with_python_on_the_paths_of_a_large_class(client, back_end, shards):
+    settings = {"columns": SPLIT_TEXTS, "shardingConfig": {"desiredCount": shards}}
+    with lowered(FOR_TEXTS):
+        assert differences(client, back_end.version, shards, filters=6, objects=50, **settings) == []
 
 
 def test_a_stop_word_is_a_value_with_the_tokenization_field(client, make_class):

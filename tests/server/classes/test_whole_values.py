@@ -166,22 +166,25 @@ def test_other_texts_have_no_part_in_the_scores_of_a_hybrid_search(client, make_
 
 @pytest.mark.stress
 @pytest.mark.same_on_all_versions
-def test_more_matches_than_one_request_lists_are_refused_only_beside_another_text(client, make_class):
+def test_more_candidates_than_one_request_lists_are_compared_in_every_call(client, make_class):
     properties = [prop("n", "int"), prop("state", "text"), prop("tags", "text[]"), prop("path", "text")]
     name = make_class(*properties, vectorIndexConfig={"skip": True})
     model = typed({"class": name, "properties": properties})
-    rows = ({"n": n, "state": "Active", "tags": ["sea", f"t{n % 3000}"], "path": f"p{n}.txt"} for n in range(10_050))
+    states = ["active", "Not active", "Will", "", *["Active"] * 10_046]
+    rows = ({"n": n, "state": each, "tags": ["sea", f"t{n}"], "path": f"p{n}.txt"} for n, each in enumerate(states))
     client.batch.import_objects(rows, name)
-    active = client.query.get(model).with_where(model.state == "Active")
+    is_active, total = model.state == "Active", model.n.agg.sum
 
-    assert (
-        active.copy().count() == client.query.get(model).with_where(model.tags.contains_any(["sea"])).count() == 10_050
+    def query(where):
+        return client.query.get(model).with_where(where)
+
+    assert query(model.tags.contains_any(["sea"])).count() == 10_050
+    assert (query(is_active).count(), query(model.state != "Active").count()) == (10_046, 4)
+    assert numbers(query(is_active).with_sort(model.n.asc()).with_limit(2).with_offset(2).do()) == [6, 7]
+    assert client.query.aggregate(model).with_where(is_active).with_fields(total).do()[0][total] == sum(
+        range(4, 10_050)
     )
-    assert numbers(active.copy().with_sort(model.n.desc()).with_limit(2).with_offset(2).do()) == [10_046, 10_047]
-    client.data_object.create(model(state="Not active"))
-    with pytest.raises(QueryValueError, match=r'10,051 objects .* "tokenization": "field", .* use has_words'):
-        active.count()
-    for text in "", "Will":  # the server rejects a filter without words
-        with pytest.raises(QueryValueError, match='"tokenization": "field"'):
-            client.query.get(model).with_where(model.state == text).do()
-    assert client.batch.delete_objects(model, model.path.like("*.txt"))["results"]["successful"] == 10_050
+    assert (numbers(query(model.state == "Will").do()), numbers(query(model.state == "").do())) == ([2], [3])
+    assert query(model.path >= "p9998.txt").count() == 2
+    assert client.batch.delete_objects(model, is_active)["results"]["successful"] == 10_046
+    assert client.batch.delete_objects(model, model.path.like("*.txt"))["results"]["successful"] == 4

@@ -207,7 +207,7 @@ def test_a_word_that_is_a_whole_text_beyond_the_sample_stops_a_write(are_too_man
     files = Files(*[{"name": "annual report"}] * SAMPLE, {"name": "report"})
     where = name("ContainsAny", ["report", "notes"])
     if are_too_many:
-        texts = {"name": {"topOccurrences": [{"value": str(number)} for number in range(10_001)]}}
+        texts = {"name": {"topOccurrences": [{"value": str(number), "occurs": 1} for number in range(10_001)]}}
         files.answers["topOccurrences"] = answer(200, {"data": {"Aggregate": {"File": [texts]}}})
 
     files.assert_refused(where, "whose name is 'annual report'")
@@ -353,7 +353,7 @@ def test_a_prefix_is_not_proved_by_a_sort_that_can_lose_an_end(shards, part):
 
 def test_too_many_different_texts_for_an_aggregate_prove_nothing():
     files = Files(*[{"name": "draft"}] * SAMPLE, {"name": "last draft"})
-    texts = {"name": {"topOccurrences": [{"value": str(number)} for number in range(10_001)]}}
+    texts = {"name": {"topOccurrences": [{"value": str(number), "occurs": 1} for number in range(10_001)]}}
     files.answers["topOccurrences"] = answer(200, {"data": {"Aggregate": {"File": [texts]}}})
 
     files.assert_refused(name("Equal", "draft"), "whose name is 'last draft'")

@@ -27,6 +27,7 @@ from weaviate._query.stored_texts import (
     has_no_other_texts,
     lists_all_targets,
     rows_with_texts,
+    tally,
 )
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate.exceptions import QueryValueError, WriteRefusedError
@@ -164,8 +165,8 @@ class _Comparison:
         rows, is_complete = yield from rows_with_texts(self._server, text.selection, where)
         if is_complete or has_value(rows):
             return has_value(rows)
-        if len(text.path) == 1 and (stored := (yield from self._server.distinct(text.path[0], where))) is not None:
-            return not text.values.isdisjoint(stored)
+        if len(text.path) == 1 and (stored := (yield from tally(self._server, text, where))).is_complete:
+            return not text.values.isdisjoint(stored.occurrences)
         pages = self._check.reader(where, ExactFilter(where, [text]))
         while (page := (yield from pages.next_rows())) is not None:
             if has_value(page.values()):

@@ -3,64 +3,93 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import has_tenants
+from weaviate._core.definitions import expiry_filter, has_several_shards
 from weaviate._core.objects import RANGES
-from weaviate._core.tokenization import TOKENIZERS, WholeField, Words
+from weaviate._core.tokenization import Whole, WholeField
+from weaviate._query.class_request import ADDITIONAL, HIDDEN
 from weaviate._query.conditions import (
-    FIRST_WITH_NOT,
     by_uuids,
-    combined,
     is_name,
     listed,
     narrowed,
     no_object,
     property_of,
-    read_whole,
     replaced,
     required_filters,
     signed_conditions,
 )
-from weaviate._query.exact_texts import POSITIVE_OPERATORS, first_text, owner_of, typed_texts, whole_clauses
-from weaviate._query.look_ups import LookUps, NoAnswerError, uuids_of
-from weaviate._query.stored_texts import (
-    has_no_other_texts,
-    lists_all_targets,
-    rows_with_texts,
-    with_expiry_and_uuid,
+from weaviate._query.exact_texts import (
+    OPERATORS,
+    POSITIVE_OPERATORS,
+    NeedsListError,
+    TextCondition,
+    compared_clauses,
+    first_text,
+    joined,
+    owner_of,
+    text_conditions,
+    typed_texts,
+    whole_clauses,
 )
+from weaviate._query.look_ups import UUID, NoAnswerError, parsed_fields, uuids_of
+from weaviate._query.stored_texts import (
+    Tally,
+    as_filter,
+    compared,
+    lists_all_targets,
+    most_texts,
+    narrowed_by_stored,
+    rows_with_texts,
+    tally,
+)
+from weaviate._query.word_filters import WordFilter
 from weaviate._query.workaround import Workaround, rows_of
 from weaviate._server.error_texts import is_forbidden
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.where import METADATA
-from weaviate.search.fields import EnumName
+from weaviate.search.fields import new_field
 from weaviate.search.thresholds import MOST_RESULTS
 
 if TYPE_CHECKING:
-    from collections.abc import Generator, Sequence
+    from collections.abc import Generator, Iterable, Sequence
 
     from weaviate._query.class_request import ClassRequest, Rows
-    from weaviate._query.exact_texts import TextCondition
-    from weaviate._query.staged_query import StageFlow
+    from weaviate._query.exact_texts import Simplified
+    from weaviate._query.staged_query import StagedQuery, StageFlow
     from weaviate._query.workaround import WorkaroundFlow
+    from weaviate.connect.flow import FlowStep
     from weaviate.types import JsonObject
 
-_POSITIVE_FORMS = {"ContainsNone": EnumName("ContainsAny"), "NotEqual": EnumName("Equal")}
+    type _Attempt = Generator[FlowStep | StagedQuery | ClassRequest, Any, Rows | None]
+    """A flow that returns the rows of a request, or None if it can't prove them."""
 
 _RELATIVE_RANKINGS = frozenset({"boost", "hybrid", "mmr"})
 """The arguments with which the order of the rows also depends on the candidates that are not returned."""
+
+_OF_PAGES = frozenset(
+    {"bm25", "consistencyLevel", "limit", "nearObject", "nearVector", "offset", "sort", "tenant", "where"}
+)
+"""The arguments of a query that is free to repeat, and whose first rows stay the same with a higher limit."""
+
+_FIRST_CANDIDATES = 100
+_GROWTH = 10
+"""A page is searched among its first candidates, and then among `_GROWTH` times as many."""
+
+_HIDDEN_UUID = new_field(ADDITIONAL.name, new_field("id"), key=HIDDEN + ADDITIONAL.name)
 
 
 class WholeTexts(Workaround):
     """Make a typed `==`, `!=`, `contains_...` or range on a text compare whole values.
 
-    Symptom: the server compares words, so `== "Verified"` matches "Not Verified".
-    Remedy: send a plain query as it is, and check its rows. Otherwise ask which texts have these words. If others do,
-    list their objects, and correct the filter by uuids. A write reaches only objects whose texts were compared.
+    Symptom: the server compares words, so `== "Verified"` matches "Not Verified", and it rejects a stop word.
+    Remedy: find the candidates by their words, and stop words by Like. A list or search checks its own rows. Otherwise
+    an aggregate names the other texts of the candidates, and the filter excludes them by their further words. If some
+    have none, a count is taken from an aggregate. Any other query reads the candidates, and names the fewer by uuid.
+    A write reaches only objects whose texts were compared, and a large delete lists its matches as `exact=True` does.
     Cost: none for the tokenization "field". Otherwise the cached class definition, and one aggregate for each condition
-    unless the rows prove the answer. If other texts have the words, a count and a list of the candidates too.
-    Limit: raises if that list would have 10,000 objects.
+    unless the rows prove the answer. If words can't tell the texts apart, a query for each page of the candidates.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher.go#L869-L942
     """
 
@@ -80,20 +109,16 @@ class WholeTexts(Workaround):
                 texts = yield from self._split_texts(request, trusts_field=False)
             if not texts:
                 return rows
-        elif _is_plain_query(request) and self._narrows_words(request, texts):
-            shown = request.selecting(text.path[0] for text in texts)
-            if (yield from _has_right_start(shown, texts)):
-                rows = yield from rows_of(shown)
-                if _all_match(shown, rows, texts):
-                    return rows
+        filters = [WordFilter(text, self.server.release) for text in texts]
         try:
-            right = yield from self._right_request(request, texts)
+            return (
+                yield from self._write(request, filters) if request.kind == "Write" else self._read(request, filters)
+            )
         except NoAnswerError as error:
             if request.kind != "Write":
                 # A missing class or tenant gets the usual error. The server would also reject a filter of stop words.
                 yield from rows_of(request.changed(where=no_object()))
             raise _refusal(request, texts, str(error)) from None
-        return (yield from rows_of(right))
 
     def _split_texts(self, request: ClassRequest, *, trusts_field: bool) -> StageFlow[list[TextCondition]]:
         """Return the typed conditions that the server would compare by words.
@@ -110,100 +135,219 @@ class WholeTexts(Workaround):
                 classes[name] = yield from self.server.recent_class(name)
         return typed_texts(request.where, request.class_name, classes, self.server.release)
 
-    def _narrows_words(self, request: ClassRequest, texts: Sequence[TextCondition]) -> bool:
-        """Return True if the right matches are those of the server's matches that have all the whole texts."""
-        required = [*required_filters(request.where)]
-        return all(
-            len(text.path) == 1
-            and text.operator in POSITIVE_OPERATORS
-            and self._has_words(text)
-            and any(text.clause is each for each in required)
-            for text in texts
-        )
+    def _read(self, request: ClassRequest, given: Sequence[WordFilter]) -> WorkaroundFlow:
+        if (rows := (yield from self._checked_page(request, given))) is not None:
+            return rows
+        filters: list[WordFilter] = []
+        for words in given:
+            narrower = yield from self._narrowed(words, _scope(request, words, given))
+            filters.append(narrower)
+        request = self._with(request, [(each, each.by_words) for each in filters if each.doubted is False])
+        doubted = [each for each in filters if each.doubted is not False]
+        has_fewer = any(each.excluded or isinstance(each.text, _ListedRange) for each in doubted)
+        if has_fewer and not request.embeds and (rows := (yield from self._checked_page(request, doubted))) is not None:
+            return rows
+        for words in doubted:
+            is_count = words is doubted[-1] and _is_count(request) and _is_required(request, words.text)
+            if is_count and (rows := (yield from self._counted(request, words))) is not None:
+                return rows
+            scope = _scope(request, words, doubted[doubted.index(words) :])
+            matches, others = yield from compared(self.server, words.text, joined("And", [scope, words.undecided]))
+            if is_count and words.undecided is True and _is_whole_scope(request, words.text):
+                return _with_count(request, (yield request.changed(where=no_object())), len(matches))
+            request = self._with(request, [(words, words.naming_fewer(matches, others))])
+        return (yield from rows_of(request))
 
-    def _has_words(self, text: TextCondition) -> bool:
-        """Return True if the words of a condition find all objects with its texts. Stop words find none."""
-        return text.operator not in RANGES and not text.wordless(self.server.release)
-
-    def _right_request(self, request: ClassRequest, texts: Sequence[TextCondition]) -> StageFlow[ClassRequest]:
-        """Return the request with a filter that matches the objects with the whole texts."""
-        may_be_few = request.kind == "Write" and request.among is None and lists_all_targets(self.server)
-        if may_be_few and self._narrows_words(request, texts):
+    def _write(self, request: ClassRequest, filters: Sequence[WordFilter]) -> WorkaroundFlow:
+        may_be_few = request.among is None and lists_all_targets(self.server)
+        if may_be_few and all(_narrows(request, each) for each in filters):
             # The filter can usually stay as it is, and then also finds the uuids that were written in mixed case.
-            selection = [text.path[0] for text in texts]
-            sample, may_be_few = yield from rows_with_texts(self.server, selection, request.where)
-            if may_be_few and all(text.matches(row) for row in sample for text in texts):
-                return request.with_checked(uuids_of(sample))
-        replacements: list[tuple[JsonObject, JsonObject]] = []
-        is_provisional = request.is_provisional
-        for text in texts:
-            rows = yield from self._candidates(request, text, texts, may_be_few=may_be_few)
-            right = self._by_words(text) if rows is None else self._by_uuids(request, text, rows)
-            if right is not text.clause:
-                replacements.append((text.clause, right))
-            # The words would also match the first other text that is written after the lookup.
-            is_provisional |= rows is None and request.kind == "Write"
-        request = request.changed(where=replaced(request.where, replacements))
-        return replace(request, is_provisional=True) if is_provisional else request
-
-    def _candidates(
-        self, request: ClassRequest, text: TextCondition, texts: Sequence[TextCondition], *, may_be_few: bool
-    ) -> StageFlow[Rows | None]:
-        """Return the objects that a condition must decide, with their texts, or None if its words decide rightly."""
-        unreliable = [text.clause, *(each.clause for each in texts if not self._has_words(each))]
-        rest = [each for each in required_filters(request.where) if _is_reliable(each) and each not in unreliable]
-        where = combined("And", *rest) if rest else None
-        if self._has_words(text):
-            where = narrowed(where, _positive(text))
+            wider = self._with(request, [(each, each.by_words) for each in filters])
+            selection = [each.text.path[0] for each in filters]
+            sample, may_be_few = yield from rows_with_texts(self.server, selection, wider.where)
+            if may_be_few and all(each.text.matches(row) for row in sample for each in filters):
+                return (yield from rows_of(wider.with_checked(uuids_of(sample))))
+        replacements: list[tuple[WordFilter, Simplified]] = []
+        for words in filters:
+            scope = _scope(request, words, filters)
             if may_be_few:
-                rows, is_complete = yield from rows_with_texts(self.server, text.selection, where)
+                where = as_filter(joined("And", [scope, words.candidates]), self.server.release)
+                rows, is_complete = yield from rows_with_texts(self.server, words.text.selection, where)
                 if is_complete:
-                    return rows
-            if (yield from self._is_clear(request, text, where)):
+                    matches = uuids_of(row for row in rows if words.text.matches(row))
+                    others = uuids_of(row for row in rows if not words.text.matches(row))
+                    replacements.append((words, _naming_targets(request, words, matches, others)))
+                    continue
+            # The words would also match the first other text that is written after the lookup.
+            request = replace(request, is_provisional=True)
+            replacements.append((words, (yield from self._for_many_targets(request, words, scope))))
+        return (yield from rows_of(self._with(request, replacements)))
+
+    def _for_many_targets(self, request: ClassRequest, words: WordFilter, scope: Simplified) -> StageFlow[Simplified]:
+        if words.text.operator not in RANGES:
+            narrower = yield from narrowed_by_stored(self.server, words, scope)
+            if narrower.doubted is False and not narrower.excluded:
+                return words.by_words
+        if request.may_list and not self._has_doubted_words(request):
+            raise NeedsListError
+        sides = yield from compared(self.server, words.text, joined("And", [scope, words.candidates]))
+        return _naming_targets(request, words, *sides)
+
+    def _has_doubted_words(self, request: ClassRequest) -> bool:
+        """Return True if `OtherTexts` checks a write. It would check all candidates of a list, and not only matches."""
+        clauses = compared_clauses(request.where, OPERATORS | {"Like"}) if request.text_check else []
+        untyped = [each for each in clauses if not isinstance(first_text(each), Whole)]
+        classes = {request.class_name: self.server.last_seen_class(request.class_name)}
+        return any(text.is_split for text in text_conditions(untyped, request.class_name, classes))
+
+    def _with(self, request: ClassRequest, replacements: Iterable[tuple[WordFilter, Simplified]]) -> ClassRequest:
+        """Return the request with other filters in place of some typed conditions."""
+        release = self.server.release
+        pairs = [(words.text.clause, new) for words, new in replacements if new is not words.text.clause]
+        return request.changed(where=replaced(request.where, [(old, as_filter(new, release)) for old, new in pairs]))
+
+    def _narrowed(self, words: WordFilter, scope: Simplified) -> StageFlow[WordFilter]:
+        """Return a filter with what the stored texts show. A range becomes the list of the texts that it includes."""
+        text = words.text
+        if text.operator in RANGES:
+            if len(text.path) > 1 or not text.has_known_words:
+                return words
+            stored = yield from tally(self.server, text, as_filter(scope, self.server.release))
+            if not stored.is_complete or 2 * len(stored.occurrences) > stored.objects:  # or uuids are as short
+                return words
+            included = frozenset(each for each in stored.occurrences if text.matches({text.path[0]: each}))
+            words = WordFilter(_ListedRange(text.clause, text.owner, included), words.release)
+        return (yield from narrowed_by_stored(self.server, words, scope))
+
+    def _checked_page(self, request: ClassRequest, filters: Sequence[WordFilter]) -> _Attempt:
+        """Answer a list or search by a wider filter, if the texts of its first candidates show which rows are right."""
+        if not (_is_plain_query(request) and all(_is_required(request, each.text) for each in filters)):
+            return None
+        texts = _texts(filters)
+        wider = self._with(request, [(each, each.is_negative or each.by_words) for each in filters])
+        shown = wider.selecting(text.path[0] for text in texts)
+        limit = request.limit
+        if not all(_narrows(request, each) for each in filters):
+            # For a long page, the usual aggregate costs less than the list of its uuids.
+            if (limit or 0) > _FIRST_CANDIDATES or not all(text.has_known_words for text in texts):
                 return None
-        return (yield from _all_matches(self.server, text.selection, where))
+        elif (yield from _has_right_start(shown, texts)):
+            rows = yield from rows_of(shown)
+            if _all_match(shown, rows, texts):
+                return rows
+            limit = limit or len(rows)
+        if not limit or request.arguments.keys() - _OF_PAGES or request.is_sorted_search or request.targets:
+            return None
+        uuids = yield from self._first_matches(wider, texts, request.offset + limit)
+        if uuids is None:
+            return None
+        page = uuids[request.offset :]
+        rows = yield from rows_of(shown.changed(where=narrowed(shown.where, by_uuids(page)), offset=None, limit=limit))
+        return rows if len(rows) == len(page) and _all_match(shown, rows, texts) else None
 
-    def _is_clear(self, request: ClassRequest, text: TextCondition, where: JsonObject) -> StageFlow[bool]:
-        """Return True if no other text among the candidates `where` has the words of a condition."""
-        server, name = self.server, text.path[-1]
-        if len(text.path) > 1:  # an aggregate can't follow a cross-reference, so it asks about all possible targets
-            tenant = request.arguments.get("tenant") if has_tenants(text.owner) else None
-            server = LookUps(self.server.query, request.kind, text.path[-2], tenant)
-            where = _positive(text) | {"path": [name]}
-        if text.is_list:
-            return (yield from has_no_other_texts(server, text, where))
-        stored = yield from server.distinct(name, where, len(text.values))
-        return stored is not None and stored <= text.values
+    def _first_matches(
+        self, wider: ClassRequest, texts: Sequence[TextCondition], number: int
+    ) -> Generator[FlowStep | StagedQuery | ClassRequest, Any, list[str] | None]:
+        """Return the uuids of the first `number` right rows, or None if one query can't list enough candidates."""
+        most = yield from self.server.cached("highest limit", self._highest_limit())
+        light = replace(wider, selection=None, hidden=(_HIDDEN_UUID,)).selecting(text.path[0] for text in texts)
+        may_expire = expiry_filter(self.server.last_seen_class(wider.class_name))  # which leaves a page short
+        size = min(most, max(2 * number, _FIRST_CANDIDATES))
+        while number <= size:
+            rows: Rows = yield light.changed(offset=0, limit=size)
+            uuids = [row[_HIDDEN_UUID.key]["id"] for row in rows if _all_match(light, [row], texts)]
+            if len(uuids) >= number or (len(rows) < size and not may_expire):
+                return uuids[:number]
+            if len(rows) < size or size == most:
+                break
+            size = min(most, size * _GROWTH)
+        return None
 
-    def _by_uuids(self, request: ClassRequest, text: TextCondition, rows: Rows) -> JsonObject:
-        """Return a condition that is right for the candidates `rows`.
+    def _highest_limit(self) -> StageFlow[int]:
+        _, limit = yield from self.server.first_rows(UUID, MOST_RESULTS, where=no_object())
+        return limit
 
-        Its uuids name the objects that the whole filter may select, so that no object that is written later matches.
-        """
-        by_words = self._by_words(text) if self._has_words(text) else None
-        matching = by_uuids(uuids_of(row for row in rows if text.matches(row)))
-        if by_words and text.operator in _POSITIVE_FORMS:
-            return combined("Or", by_words, matching)
-        if any(is_negated for each, is_negated in signed_conditions(request.where) if each is text.clause):
-            matching = combined("Not", by_uuids(uuids_of(row for row in rows if not text.matches(row))))
-        return narrowed(by_words, matching)
-
-    def _by_words(self, text: TextCondition) -> JsonObject:
-        """Return a condition that is right unless another text has all of its words."""
-        if text.operator != "NotEqual":
-            return text.clause
-        # `NotEqual "a b"` finds only the texts that lack both words.
-        if len(text.path) == 1 and self.server.release >= FIRST_WITH_NOT:
-            return combined("Not", _positive(text))
-        if text.definition.get("tokenization") not in TOKENIZERS:
-            raise NoAnswerError("only the server knows its words")
-        words = text.words_of("".join(text.values), self.server.release)
-        return combined("Or", *(text.clause | {"valueText": Words(word)} for word in words))
+    def _counted(self, request: ClassRequest, words: WordFilter) -> _Attempt:
+        """Answer a count by the occurrences of the condition's texts among its candidates."""
+        text, most = words.text, most_texts(words.text)
+        if text.is_list or text.operator in RANGES or not text.has_known_words:
+            return None
+        (field,) = parsed_fields(Tally.selection(text.path[0], most))
+        field = replace(field, key=HIDDEN + field.name)
+        rows = yield from rows_of(self._with(replace(request, hidden=(field,)), [(words, words.candidates)]))
+        stored = Tally.of(rows, field.key, most)
+        # A shard lists only its most frequent texts, so the sum of several shards can lack some occurrences.
+        is_listed = text.values <= stored.occurrences.keys() and not has_several_shards(text.owner)
+        if not (stored.is_complete or is_listed):
+            return None
+        number = sum(stored.occurrences.get(value, 0) for value in text.values)
+        if words.is_negative:
+            rows = yield from rows_of(self._with(request, [(words, True)]))
+            meta, count = request.count_keys[0]
+            number = max(0, sum(row[meta][count] or 0 for row in rows) - number)
+        return _with_count(request, rows, number)
 
 
-def _positive(text: TextCondition) -> JsonObject:
-    """Return the condition that finds the objects with the words of a text, also for NotEqual and ContainsNone."""
-    return text.clause | {"operator": _POSITIVE_FORMS.get(text.operator, text.clause["operator"])}
+class _ListedRange(TextCondition):
+    """A range whose `values` are the stored texts that it includes."""
+
+    @property
+    def operator(self) -> str:
+        return "ContainsAny"
+
+
+def _texts(filters: Iterable[WordFilter]) -> list[TextCondition]:
+    return [each.text for each in filters]
+
+
+def _is_required(request: ClassRequest, text: TextCondition) -> bool:
+    """Return True for a condition on the object's own property that every match must satisfy."""
+    return len(text.path) == 1 and any(text.clause is each for each in required_filters(request.where))
+
+
+def _narrows(request: ClassRequest, words: WordFilter) -> bool:
+    """Return True if the right matches are those of the matches by words that have the whole text."""
+    return _is_required(request, words.text) and not words.is_negative and words.candidates is not True
+
+
+def _scope(request: ClassRequest, words: WordFilter, filters: Sequence[WordFilter]) -> Simplified:
+    """Return a filter that all matches satisfy, whatever one condition says. `filters` are the uncorrected ones."""
+    typed = {id(each.text.clause): each for each in filters}
+    rest: list[Simplified] = []
+    for clause in required_filters(request.where):
+        if (other := typed.get(id(clause))) is None:
+            rest.append(clause if _is_reliable(clause) else True)
+        elif clause is not words.text.clause and _narrows(request, other):
+            rest.append(other.candidates)
+    return joined("And", rest)
+
+
+def _is_whole_scope(request: ClassRequest, text: TextCondition) -> bool:
+    """Return True if `_scope` has all other conditions of the filter."""
+    others = [each for each in required_filters(request.where) if each is not text.clause]
+    return all(_is_reliable(each) and "valueDate" not in each for each in others)  # a far date can equal a near one
+
+
+def _naming_targets(
+    request: ClassRequest, words: WordFilter, matches: Iterable[str], others: Iterable[str]
+) -> Simplified:
+    """Return a filter whose uuids name what the write may select, so that it reaches no text that was not compared."""
+    if any(is_negated for each, is_negated in signed_conditions(request.where) if each is words.text.clause):
+        return words.naming_others(others)
+    return words.naming_matches(matches)
+
+
+def _is_count(request: ClassRequest) -> bool:
+    """Return True for an aggregate that only counts the matches of a filter."""
+    has_only_filter = request.kind == "Aggregate" and request.arguments.keys() <= {"limit", "tenant", "where"}
+    return has_only_filter and bool(request.count_keys) and all(each.name == "meta" for each in request.fields)
+
+
+def _with_count(request: ClassRequest, rows: Rows, number: int) -> Rows:
+    for row in rows:
+        for meta, count in request.count_keys:
+            row[meta][count] = number
+    return rows
 
 
 def _is_plain_query(request: ClassRequest) -> bool:
@@ -229,18 +373,6 @@ def _has_right_start(page: ClassRequest, texts: Sequence[TextCondition]) -> Gene
     return _all_match(before, (yield before), texts)
 
 
-def _all_matches(server: LookUps, selection: Sequence[str], where: JsonObject | None) -> StageFlow[Rows]:
-    """Return all matches with their uuids. Raises `NoAnswerError` if one request can't list them."""
-    number = yield from server.count(where)
-    if number < MOST_RESULTS:
-        # Expired objects leave a page short, so only the count shows that the page had room for all matches.
-        selected = with_expiry_and_uuid(server, selection)
-        rows, limit = yield from server.first_rows(selected, where=where and read_whole(where))
-        if max(number, len(rows)) < limit:
-            return rows
-    raise NoAnswerError(f"{number:,} objects would have to be read")
-
-
 def _is_reliable(clause: JsonObject) -> bool:
     """Return True for a condition that misses no object, also without the workarounds."""
     name = property_of(clause)
@@ -264,12 +396,9 @@ def _shows_other_text(request: ClassRequest, rows: Rows) -> bool:
 
 def _refusal(request: ClassRequest, texts: Sequence[TextCondition], cause: str) -> QueryValueError:
     names = " and ".join(dict.fromkeys(".".join(text.path) for text in texts))
-    if is_forbidden(cause):
-        way_out = "let the key read the class and its data"
-    else:
-        way_out = "pass exact=True" if request.kind == "Write" else "read the matches with data_object.iterate"
+    way_out = ", or let the key read the class and its data" if is_forbidden(cause) else ""
     return QueryValueError(
         f"{request.class_name}: {names} can't be compared as a whole value, because the server splits it into words, "
-        f'and {cause.rstrip(".")}. Give the property "tokenization": "field", or {way_out}. To match words, use '
+        f'and {cause.rstrip(".")}. Give the property "tokenization": "field"{way_out}. To match words, use '
         "has_words."
     )

@@ -1,0 +1,153 @@
+"""`WordFilter`, which rewrites a typed condition on a split text in terms that the server has: words and uuids."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from weaviate._core.objects import RANGES
+from weaviate._core.tokenization import Words
+from weaviate._query.conditions import FIRST_WITH_NOT, by_uuids, combined, condition, listed, negation
+from weaviate._query.exact_texts import joined
+from weaviate._query.look_ups import FEW
+from weaviate.search.fields import EnumName
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from weaviate._core.server_faults import Release
+    from weaviate._core.uuids import PackedUuids
+    from weaviate._query.exact_texts import Simplified, TextCondition
+    from weaviate.types import JsonObject
+
+
+@dataclass(frozen=True)
+class WordFilter:
+    """What words say about a condition. The *candidates* are the objects that may have one of its texts.
+
+    No text of the condition has all words of one of the `excluded` texts. `doubted` finds the candidates that may
+    have another text all the same. If it is False, words decide the condition.
+    """
+
+    text: TextCondition
+    release: Release
+    excluded: frozenset[str] = frozenset()
+    doubted: Simplified = True
+
+    @property
+    def is_negative(self) -> bool:
+        """True if the condition matches the objects that lack its texts."""
+        return self.text.operator in {"ContainsNone", "NotEqual"}
+
+    @cached_property
+    def candidates(self) -> Simplified:
+        """The filter for the candidates."""
+        return joined("And", [self._with_words, self._lacking(self.excluded)])
+
+    @property
+    def undecided(self) -> Simplified:
+        """The filter for the objects whose texts the client must compare."""
+        return joined("And", [self.candidates, self.doubted])
+
+    @property
+    def by_words(self) -> Simplified:
+        """The filter that is right for all objects that are not `undecided`."""
+        text = self.text
+        is_unchanged = self._is_as_given and not self.excluded
+        if not self.is_negative:
+            return text.clause if is_unchanged else self.candidates
+        if is_unchanged and self._has_not and text.operator == "ContainsNone":
+            return text.clause
+        return joined("Or", [self._without_words, text.with_words(self.excluded, self.release)])
+
+    def naming_matches(self, uuids: Iterable[str]) -> Simplified:
+        """Return the right filter, given the `undecided` objects that match. No other such object can match later."""
+        decided = self.by_words
+        if not self.is_negative:
+            decided = joined("And", [decided, joined("Not", [self.doubted])])
+        return joined("Or", [decided, joined("And", [self.undecided, by_uuids(uuids)])])
+
+    def naming_others(self, uuids: Iterable[str]) -> Simplified:
+        """Return the right filter, given the `undecided` objects that don't match."""
+        wider = joined("Or", [self.by_words, self.undecided]) if self.is_negative else self.by_words
+        named = by_uuids(uuids)
+        if self.release >= FIRST_WITH_NOT:
+            return joined("And", [wider, negation(named)])
+        return joined("And", [wider, *(condition("_id", "NotEqual", valueText=uuid) for uuid in _values(named))])
+
+    def naming_fewer(self, matches: PackedUuids, others: PackedUuids) -> Simplified:
+        """Return the right filter with the shorter list of uuids."""
+        # Without Not, each uuid is a condition of its own, for which the server copies a list of all objects.
+        may_negate = self.release >= FIRST_WITH_NOT or len(others) <= FEW // 4
+        return self.naming_others(others) if may_negate and len(others) < len(matches) else self.naming_matches(matches)
+
+    def beside(self, others: Iterable[str], *, are_all: bool) -> WordFilter:
+        """Return the filter for candidates that also have the texts `others`, and no further ones if `are_all`."""
+        text, others = self.text, {*others}
+        excluded: set[str] = set()
+        if text.is_list or len(text.path) > 1:  # an object can have another text beside a wanted one
+            others = text.sharing_words(others, self.release)
+        elif text.has_known_words:
+            wanted = [{*text.words_of(value, self.release)} for value in text.values]
+            for other in sorted(others):
+                if further := self._further_words(other, wanted):
+                    excluded.update(further)
+                    others.remove(other)
+        doubted: Simplified = True
+        if are_all and not others:
+            doubted = False
+        elif are_all and text.has_known_words and self.release >= FIRST_WITH_NOT and len(others) < FEW:
+            doubted = text.with_words(others, self.release)
+        return replace(self, excluded=self.excluded | excluded, doubted=doubted)
+
+    def _further_words(self, other: str, wanted: list[set[str]]) -> list[str]:
+        """Return texts by whose words a filter finds `other` and none of the `wanted` texts. There may be none."""
+        words = self.text.words_of(other, self.release)
+        if not words or any(each.issuperset(words) for each in wanted):
+            return []
+        unused = {*words}.difference(*wanted)
+        return sorted(unused)[:3] or [other]  # one word is enough, and more may exclude texts that were not listed
+
+    @property
+    def _is_as_given(self) -> bool:
+        """True if the server finds the candidates by the values as they are."""
+        return self.text.clause["operator"] not in RANGES and not self.text.wordless(self.release)
+
+    @property
+    def _has_not(self) -> bool:
+        """True if a negative condition is the Not of its positive form. Behind a cross-reference, NotEqual is not."""
+        return self.release >= FIRST_WITH_NOT and (len(self.text.path) == 1 or self.text.operator == "ContainsNone")
+
+    @cached_property
+    def _with_words(self) -> Simplified:
+        text = self.text
+        has_not_equal = len(text.path) == 1 or text.operator == "NotEqual"
+        can_negate = self._has_not or (has_not_equal and self._is_as_given and text.can_split)
+        if text.operator in RANGES or (self.is_negative and not can_negate):
+            return True
+        return text.with_words(text.values, self.release, needs_all=text.operator == "ContainsAll", finds_blanks=True)
+
+    @property
+    def _without_words(self) -> Simplified:
+        if self._has_not or self._with_words is True:
+            return _opposite(self._with_words)
+        return self._lacking(self.text.values)
+
+    def _lacking(self, texts: frozenset[str]) -> Simplified:
+        """Return a filter for the objects that lack a word of each of these texts."""
+        if self._has_not:
+            return _opposite(self.text.with_words(texts, self.release))
+        # `NotEqual "a b"` finds only the texts that lack both words.
+        unequal = {"path": self.text.path, "operator": EnumName("NotEqual")}
+        words = (self.text.words_of(each, self.release) for each in sorted(texts))
+        lacking = [combined("Or", *(unequal | {"valueText": Words(word)} for word in each)) for each in words]
+        return joined("And", [*lacking])
+
+
+def _opposite(where: Simplified) -> Simplified:
+    return not where if isinstance(where, bool) else negation(where)
+
+
+def _values(clause: JsonObject) -> list[str]:
+    return listed(clause["valueText"])
