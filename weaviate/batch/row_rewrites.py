@@ -6,6 +6,7 @@ can then replace another program's write, as any batch can, but it never mixes t
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from hashlib import sha256
@@ -102,6 +103,8 @@ class RowRewrites:
             return {}
         definition = yield from self._read_class(items[0].class_name)
         gaps = IndexGaps(self._connection, items[0].class_name, items[0].tenant, "import", definition=definition)
+        if (yield from _were_spared(rows, gaps)):
+            return {}
         if definition is None:
             self._warn_of_unknown_embeddings(rows)
             return (yield from self._close_gaps(rows, gaps, {}))
@@ -247,6 +250,19 @@ def unrepaired_gaps(connection: BaseConnection, items: Sequence[Item]) -> Steps[
     for item in failed:
         item.doubtful = True  # so it is not reported as absent
     return failed
+
+
+def _were_spared(rows: dict[Item, JsonObject], gaps: IndexGaps) -> Flow[bool]:
+    """Return True if the rows were only turned away by a busy server or its proxy, and each index has them.
+
+    After any other failure, a search for all of them proves too little, because it also finds nodes without links.
+    """
+    if not all(item.was_only_refused and not item.follows_gap for item in rows):
+        return False
+    with suppress(*CHECK_ERRORS):
+        if all(index.filter_shows_gaps for index in (yield from gaps.indexes())):
+            return not (yield from gaps.has_any([item.uuid for item in rows], vectors_of(next(iter(rows.values())))))
+    return False
 
 
 def _failures_for_gaps(items: Collection[Item], gaps: IndexGaps, reason: str) -> Flow[dict[Item, str]]:

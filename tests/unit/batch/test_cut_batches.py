@@ -263,6 +263,38 @@ def test_multi_vectors_are_only_checked_on_a_server_that_would_keep_the_nudged_o
     assert ([each.uuid for each in failed], server.reindexed) == (failures, [])
 
 
+def test_a_batch_that_a_proxy_turns_away_costs_one_search():
+    server = DamagedIndex()
+    server.fault = at_batch(server, 1, lambda _: answer(503))
+
+    assert write_block(server, note_rows(10)) == []
+
+    assert (len(server.batches()), len(server.searches())) == (2, 1)
+    assert as_after_a_plain_write(server, note_rows(10))
+
+
+def test_a_gap_behind_status_503_is_closed_with_its_neighbors():
+    server = DamagedIndex()
+    server.fault = at_batch(server, 1, lambda _: answer(503))
+    server.gaps.add(uid(9))
+    server.unlinked.add(uid(8))
+
+    assert write_block(server, note_rows(10)) == []
+
+    assert (server.gaps, server.unlinked) == (set(), set())
+
+
+@pytest.mark.parametrize("statuses", [[502], [502, 503], [503, 502]])
+def test_any_other_failure_also_repairs_a_node_without_links(statuses):
+    server, left = DamagedIndex(), list(statuses)
+    server.fault = lambda request: answer(left.pop(0)) if left and is_batch(request.target) else None
+    server.unlinked.add(uid(8))
+
+    assert write_block(server, note_rows(10)) == []
+
+    assert server.unlinked == set()
+
+
 def test_a_block_without_a_cut_makes_no_request_but_its_batch():
     server = DamagedIndex()
 
