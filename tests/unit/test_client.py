@@ -469,7 +469,7 @@ def proxied(monkeypatch):
 def test_the_environment_s_proxy_is_used_when_it_is_trusted(proxied):
     weaviate.Client("http://weaviate.test", weaviate.AuthApiKey("k"), trust_env=True).close()
 
-    assert proxied.exchanges[0].line == "GET http://weaviate.test/v1/.well-known/ready HTTP/1.1"
+    assert "GET http://weaviate.test/v1/.well-known/ready HTTP/1.1" in [each.line for each in proxied.exchanges]
 
 
 def test_the_environment_s_proxy_is_not_used_when_it_is_not_trusted(proxied):

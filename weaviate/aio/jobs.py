@@ -16,6 +16,7 @@ from weaviate.data.index_flush import hurried_connection
 from weaviate.data.index_gaps import checking_connection
 from weaviate.files.jobs.job_runs import _LOG, T, _is_input_error
 from weaviate.files.jobs.waiting import TaskWaiting, cleaning_up, reads_files
+from weaviate.files.steps.key_spellings import read_ahead
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Callable
@@ -60,7 +61,7 @@ class AsyncJobRun:
         try:
             async for part in self._waiting.parts(rows, size):
                 if rows.feed(part):
-                    await self._ask(rows.settle())
+                    await self._ask(rows.settle_if_ready())
                 async for item in self._ready_rows(is_last=False):
                     yield item
         except Exception as error:
@@ -100,8 +101,9 @@ class AsyncImportRun(AsyncJobRun):
         """Send all rows, stop the engine, and return the result. An exception gets the attribute `result`."""
         missing = self._bulk.missing
         try:
+            await self._connection.run(read_ahead(self._rows.job))
             if missing:
-                await self._connection.run(missing.list_scope())
+                await self._connection.run(self._rows.job.shared(missing.list_scope()))
             await self.start()
             if rehearsal := self._bulk.rehearsal():
                 with rehearsal:
@@ -128,7 +130,7 @@ class AsyncImportRun(AsyncJobRun):
             async for part in self._waiting.parts(self._rows, self._engine.settings.batch_size):
                 await self._engine.wait_for_room()
                 if self._rows.feed(part):
-                    await self._ask(self._rows.settle())
+                    await self._ask(self._rows.settle_if_ready())
                 await self._embed(is_last=False)
                 if self._bulk.send_ready():
                     await self._end_round()
@@ -136,6 +138,10 @@ class AsyncImportRun(AsyncJobRun):
             await self._ask(self._rows.settle(is_last=True))
             await self._embed(is_last=True)
         self._bulk.send_ready()
+        if self._connection.requests_at_once > 1:
+            self._engine.send_early()
+            hurried = hurried_connection(self._connection)
+            await hurried.run(self._bulk.earlier.prepare_finish(self._engine.settings.consistency_level))
         await self._end_round()
 
     async def _end_early(self, error: BaseException) -> None:

@@ -13,7 +13,7 @@ from collections import defaultdict
 from contextlib import suppress
 from functools import partial
 from tempfile import TemporaryFile
-from typing import IO, TYPE_CHECKING, TypeAlias
+from typing import IO, TYPE_CHECKING, TypeAlias, TypeVar
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import replication_factor
@@ -22,16 +22,18 @@ from weaviate._core.uuids import PackedUuids
 from weaviate._server.patience import Patience
 from weaviate._server.schema_calls import read_class
 from weaviate.connect.flow import Pause
-from weaviate.data.index_flush import flush_after_error, flush_indexes, try_to_flush
+from weaviate.data.index_flush import flush_after_error, flush_indexes, prepare_flush, try_to_flush
 from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, log_gaps, repair_call
 from weaviate.exceptions import WeaviateBaseError
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
+    from collections.abc import Callable, Collection, Iterator
 
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
+
+T = TypeVar("T")
 
 _Part: TypeAlias = dict[str, dict[str | None, PackedUuids]]
 """Uuids by class and tenant."""
@@ -96,6 +98,12 @@ class IndexLedger:
                 self._file.seek(offset)
                 yield pickle.load(self._file)  # noqa: S301 - written by `_move_to_file`
 
+    def prepare_finish(self, level: str | None) -> Flow[None]:
+        """Save `finish` a round trip. Run this on a `hurried_connection`, while the last rows are in flight."""
+        for name, written in list(self._recent.items())[:1]:
+            if self._definitions[name]:  # otherwise, these rows may have yet to create the class
+                yield from prepare_flush(self._connection, name, next(iter(written)), level)
+
     def finish(self, level: str | None, request_seconds: float = 0.0, *, flushes: bool = True) -> Flow[None]:
         """Flush the indexes. If the server was away, raise for the objects that an index lacks.
 
@@ -105,12 +113,12 @@ class IndexLedger:
         self._is_finished = True
         if flushes:
             yield from self._wait_for_replicas(level, request_seconds)
-        is_flushed = not flushes or (yield from self._flush(level))
+        is_flushed = not flushes or all((yield from self._flush(try_to_flush, level)))
         if is_flushed and self._connection.outages.count == self._outages:
             return
         problems = yield from self._check()
         if not is_flushed:
-            yield from self._flush(level)
+            yield from self._flush(try_to_flush, level)
         if problems:
             raise WeaviateBaseError(f"All rows are sent, but {'. And '.join(problems)}")
 
@@ -122,9 +130,7 @@ class IndexLedger:
 
     def _flush_until_failure(self, level: str | None, request_seconds: float) -> Flow[None]:
         yield from self._wait_for_replicas(level, request_seconds)
-        for part in self._parts():
-            for name, written in part.items():
-                yield from flush_indexes(self._connection, name, written, level, self._definitions[name])
+        yield from self._flush(flush_indexes, level)
 
     def _wait_for_replicas(self, level: str | None, request_seconds: float) -> Flow[None]:
         """Below ALL, a write is acknowledged while a replica still indexes it. No request shows when that ends."""
@@ -139,12 +145,14 @@ class IndexLedger:
                     self._definitions[name] = yield from read_class(name)
         return any(replication_factor(definition or {}) > 1 for definition in self._definitions.values())
 
-    def _flush(self, level: str | None) -> Flow[bool]:
-        is_flushed = True
+    def _flush(self, flush_class: Callable[..., Flow[T]], level: str | None) -> Flow[list[T]]:
+        """Call `flush_indexes` or `try_to_flush` for each class, and return the results."""
+        results: list[T] = []
         for part in self._parts():
             for name, written in part.items():
-                is_flushed &= yield from try_to_flush(self._connection, name, written, level, self._definitions[name])
-        return is_flushed
+                result = yield from flush_class(self._connection, name, written, level, self._definitions[name])
+                results.append(result)
+        return results
 
     def _check(self) -> Flow[list[str]]:
         """Return a sentence for each class or tenant whose indexes lack objects. Wait for a restart."""

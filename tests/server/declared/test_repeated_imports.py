@@ -219,3 +219,41 @@ class TestTheVectorsOfAnExport:
 
         assert model.paid() == []
         assert list(map(stored_vectors, client.data_object.iterate(class_name, include=["vector"]))) == before
+
+
+@pytest.mark.stress
+@pytest.mark.same_on_all_versions
+class TestALookUpWithoutVectors:
+    """From 200 rows on, a count in the index stands in for the vectors of unchanged rows."""
+
+    ROWS = tuple(some_rows(220))
+
+    @pytest.fixture(autouse=True)
+    def _filled(self, load):
+        load(self.ROWS)
+
+    def test_an_object_that_has_lost_its_vector_gets_one_and_no_other_is_written(
+        self, client, connect, class_name, load
+    ):
+        # The newest object checks the model, so its vector is read anyway.
+        for writer, row in [(connect(), self.ROWS[7]), (client, self.ROWS[9])]:
+            writer.data_object.delete(key_uuid(class_name, row["doc"]), class_name)
+            writer.data_object.create(row, class_name, key_uuid(class_name, row["doc"]))
+        before = update_times(client, class_name)
+
+        assert "text 7" in load(self.ROWS)
+
+        assert {doc for doc, time in update_times(client, class_name).items() if time != before[doc]} == {"d7"}
+
+    def test_changed_rows_use_the_stored_vectors_of_their_texts(self, load):
+        changes = {5: {"position": 1}, 6: {"text": "text 150"}, 7: {"text": ""}, 8: {"text": "edited"}}
+
+        paid = load([row | changes.get(number, {}) for number, row in enumerate(self.ROWS)])
+
+        assert paid[-1] == "edited"
+        assert len(paid) <= 4
+
+    def test_another_model_embeds_all_rows(self, load, model):
+        model.prefix = "new "
+
+        assert set(load(self.ROWS)) == {row["text"] for row in self.ROWS}

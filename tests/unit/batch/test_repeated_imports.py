@@ -10,6 +10,7 @@ from tests.support.cut_writes import NOTES, DamagedIndex, is_batch, note_rows, r
 from tests.support.definitions import ids, stored, uid
 from tests.support.stand_ins import URL, AsyncTransport, answer
 from weaviate.config import Retry
+from weaviate.connect.base_connection import BaseConnection
 from weaviate.exceptions import WeaviateBaseError
 
 ADVICE = "call schema.repair_index('Note')"
@@ -75,6 +76,24 @@ def test_a_second_run_from_a_generator_with_a_function_for_its_keys_does_too(kil
     killed.client().batch.import_objects(rows, "Note", uuid=lambda row: uid(row["number"]), vector="vector")
 
     assert killed.gaps == set()
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
+@pytest.mark.parametrize("gaps", [set(), {uid(70)}], ids=["healthy", "with a gap"])
+def test_a_distant_server_is_checked_ahead_and_for_each_request_only_after_a_gap(gaps, monkeypatch):
+    monkeypatch.setattr(BaseConnection, "saves_round_trips", True)
+    server, rows = DamagedIndex(FLAT), note_rows(90)
+    server.fill(rows)
+    server.gaps.update(gaps)
+    client = server.client()
+    client.batch.configure(batch_size=30, dynamic=False)
+
+    assert client.batch.import_objects(rows, "Note").stored == 90
+
+    assert server.gaps == set()
+    assert set(server.reindexed) == ({uid(number) for number in range(60, 90)} if gaps else set())
+    assert gaps or len(server.searches()) == 1
 
 
 def test_only_the_request_with_a_gap_is_written_anew_and_all_of_it(killed):

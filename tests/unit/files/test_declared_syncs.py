@@ -98,7 +98,9 @@ class TestAKilledRun:
         server.requests.clear()
         return server, client, model
 
-    @pytest.mark.parametrize("count", [3, pytest.param(1040, marks=pytest.mark.stress)])
+    @pytest.mark.parametrize(
+        "count", [3, pytest.param(250, marks=pytest.mark.stress), pytest.param(1040, marks=pytest.mark.stress)]
+    )
     def test_the_last_rows_become_searchable_without_their_embeddings(self, count):
         server, client, model = self.filled(count)
         server.gaps.add(key_uuid("Chunk", f"d{count - 1}"))
@@ -107,6 +109,23 @@ class TestAKilledRun:
 
         assert (server.gaps, server.patched()) == (set(), [])
         assert len(model.paid()) <= 6
+        assert_vectors_fit(client, "Chunk")
+
+    @pytest.mark.stress
+    @pytest.mark.each_commit
+    def test_only_the_vectors_that_check_the_model_are_downloaded(self):
+        server, client, _ = self.filled(250)
+        server.exchanges.clear()
+        rows = [*some_rows(249), {"doc": "d249", "text": "edited"}]
+
+        client.batch.import_objects(rows, "Chunk", uuid="doc")
+
+        assert sum(
+            response.content.count(b'"vector":[')
+            for request, response in server.exchanges
+            if "graphql" in request.target
+        ) in {2, 3}
+        assert (writes(server), len(server.searches())) == (1, 1)
         assert_vectors_fit(client, "Chunk")
 
     def test_a_healthy_index_gets_no_write(self):

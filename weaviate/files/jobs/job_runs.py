@@ -14,6 +14,7 @@ from weaviate.data.index_flush import hurried_connection
 from weaviate.data.index_gaps import checking_connection
 from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
 from weaviate.files.jobs.waiting import ThreadWaiting, cleaning_up, reads_files
+from weaviate.files.steps.key_spellings import read_ahead
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -62,7 +63,7 @@ class JobRun:
         try:
             for part in self._waiting.parts(rows, size):
                 if rows.feed(part):
-                    self._ask(rows.settle())
+                    self._ask(rows.settle_if_ready())
                 yield from self._ready_rows(is_last=False)
         except Exception as error:
             if _is_input_error(error):
@@ -96,8 +97,9 @@ class ImportRun(JobRun):
         """Send all rows, stop the engine, and return the result. An exception gets the attribute `result`."""
         missing = self._bulk.missing
         try:
+            self._connection.run(read_ahead(self._rows.job))
             if missing:
-                self._connection.run(missing.list_scope())
+                self._connection.run(self._rows.job.shared(missing.list_scope()))
             self.start()
             if rehearsal := self._bulk.rehearsal():
                 with rehearsal:
@@ -124,7 +126,7 @@ class ImportRun(JobRun):
             for part in self._waiting.parts(self._rows, self._engine.settings.batch_size):
                 self._engine.wait_for_room()
                 if self._rows.feed(part):
-                    self._ask(self._rows.settle())
+                    self._ask(self._rows.settle_if_ready())
                 self._embed(is_last=False)
                 if self._bulk.send_ready():
                     self._end_round()
@@ -132,6 +134,10 @@ class ImportRun(JobRun):
             self._ask(self._rows.settle(is_last=True))
             self._embed(is_last=True)
         self._bulk.send_ready()
+        if self._connection.requests_at_once > 1:
+            self._engine.send_early()
+            hurried = hurried_connection(self._connection)
+            hurried.run(self._bulk.earlier.prepare_finish(self._engine.settings.consistency_level))
         self._end_round()
 
     def _end_early(self, error: BaseException) -> None:

@@ -52,6 +52,8 @@ class Destination:
         """True if a sample has shown that the class or tenant had no objects."""
         self.spellings: Spellings | None = None
         """Set if uuids are derived and the class may have objects, which may be stored under other uuids."""
+        self.counts_vectors = True
+        """False once a count in the index has failed to show that the objects of a sync have their vectors."""
 
     @property
     def plan(self) -> ImportPlan:
@@ -70,6 +72,10 @@ class Destination:
         """Record what a sample of the stored objects has shown."""
         self.spellings = spellings
         self.was_empty = was_empty
+
+    def stop_counting_vectors(self) -> None:
+        """Have all later lookups of a sync read the vectors."""
+        self.counts_vectors = False
 
     def follow_plan(self, *, is_final: bool) -> None:
         """Create a new reader, and update the sets of columns. Without `is_final`, the next rows are planned again."""
@@ -96,6 +102,8 @@ class ReadPart:
     `new_uuids`: uuids that are known to have no object yet.
     `older`: other uuids under which the class may have the rows, by position, until they are looked up.
     `stored`: the whole objects that the rows replace, by uuid, if they were read for the client's `embed`.
+    `lacks_vectors`: True if these objects were read without their vectors.
+    `is_indexed`: True if a check has shown that no index lacks the objects that the rows replace.
     `is_unchanged`: True if all rows equal their stored objects, and need no request.
     """
 
@@ -108,6 +116,8 @@ class ReadPart:
     new_uuids: Collection[str] = ()
     older: dict[int, list[str]] = field(default_factory=dict[int, list[str]])
     stored: Mapping[str, JsonObject] | None = None
+    lacks_vectors: bool = False
+    is_indexed: bool = False
     is_unchanged: bool = False
 
     def uuids(self) -> list[str]:

@@ -7,19 +7,24 @@ from collections import defaultdict
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from weaviate._core.arguments import count_text
+from weaviate._core.arguments import count_text, get_vector
 from weaviate._core.definitions import has_places, vectorizers
+from weaviate._core.objects import vectors_in
 from weaviate._core.uuids import PackedUuids
 from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, log_gaps, repair_call
 from weaviate.data.index_ledger import IndexLedger
 from weaviate.data.index_queue import UnconfirmedGapsError
 from weaviate.exceptions import WeaviateBaseError
+from weaviate.files.rows import PART_ROWS
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from weaviate.batch.cut_writes import CutWrites
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.files.steps.destination import Destination, ReadPart
+    from weaviate.files.steps.job_context import JobContext
     from weaviate.types import JsonObject
 
 _ONE_SEARCH = 1000
@@ -40,7 +45,7 @@ class EarlierRows:
         if may_have_vectors or has_places(destination.plan.definition or {}):
             definition = _stored_definition(destination)
             self._written.note(destination.class_name, destination.tenant, definition, read.valid_uuids())
-        if cuts and may_have_vectors and _may_replace(destination):
+        if cuts and may_have_vectors and not read.is_indexed and _may_replace(destination):
             cuts.watch(destination.class_name, destination.tenant, _stored_definition(destination))
 
     def note_skipped(self, destination: Destination, uuids: list[str], *, has_vectors: bool) -> None:
@@ -53,6 +58,10 @@ class EarlierRows:
     def is_due(self) -> bool:
         """True if `finish` may have something to do."""
         return bool(self._written or self._skipped)
+
+    def prepare_finish(self, level: str | None) -> Flow[None]:
+        """Send those requests of `finish` that may go beside the last rows."""
+        return self._written.prepare_finish(level)
 
     def finish(self, connection: BaseConnection, level: str | None, request_seconds: float) -> Flow[None]:
         """Flush the indexes that the import has written to. Raise if an index lacks the object of a row."""
@@ -73,6 +82,48 @@ class EarlierRows:
     def finish_after(self, error: BaseException, level: str | None, request_seconds: float) -> Flow[None]:
         """Flush the indexes that the import has written to before it ends with `error`."""
         return self._written.finish_after(error, level, request_seconds)
+
+
+class CheckAhead:
+    """Checks the indexes for the next rows of an import while the earlier ones are in flight to a distant server.
+
+    It only saves round trips. If a check does not pass, each later request searches first, as `note_sent` arranges.
+    """
+
+    def __init__(self, job: JobContext) -> None:
+        self._job = job
+        self._is_on = job.connection.saves_round_trips and checks_indexes(job.connection) and not job.is_dry
+        self._gaps: IndexGaps | None = None
+
+    def applies_to(self, destination: Destination) -> bool:
+        """Return False for a stream, whose rows should not wait for more, and for rows that fit into one request."""
+        if not (self._is_on and destination is self._job.main and _stored_definition(destination)):
+            return False
+        layout = destination.plan.layout
+        is_short = layout.count is not None and layout.count <= PART_ROWS
+        return _may_replace(destination) and not (layout.is_stream or is_short)
+
+    def wants(self, read: ReadPart) -> bool:
+        """Return True if a chunk should wait for a check. The target of a later typed object can't wait."""
+        request = self._job.request
+        if not self.applies_to(read.destination) or any(map(request.may_be_target, read.part.items)):
+            return False
+        has_vectors = any(vector is not None for _, _, vector in read.entries)
+        return has_vectors or bool(request.given_vectors.embeds) or _may_get_vectors(read.destination)
+
+    def passes(self, parts: Sequence[ReadPart]) -> Flow[bool]:
+        """Return True if a check shows that no index lacks an object of these rows."""
+        main = self._job.main
+        connection, definition = self._job.connection, main.plan.definition
+        self._gaps = self._gaps or IndexGaps(connection, main.class_name, main.tenant, "import", definition=definition)
+        self._is_on = False
+        with suppress(*CHECK_ERRORS):
+            uuids = PackedUuids()  # which spells them as the server does
+            uuids.extend([uuid for read in parts for uuid in read.valid_uuids()])
+            given = vectors_in(parts[0].entries[0][2] if parts[0].entries else None)
+            vectors = {name: get_vector(vector) for name, vector in given.items() if vector is not None}
+            self._is_on = not (yield from self._gaps.has_any(sorted(set(uuids)), vectors))
+        return self._is_on
 
 
 def _find_gaps(connection: BaseConnection, destination: Destination, uuids: PackedUuids) -> Flow[list[str]]:

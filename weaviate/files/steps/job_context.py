@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from dataclasses import KW_ONLY, dataclass, replace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.uuids import CONTENT
-from weaviate._server.catalog import ClassLookUp
+from weaviate._server.catalog import ClassLookUp, ClassReads
 from weaviate._write.write import Target, model_of
 from weaviate.data.user_models import row_names
 from weaviate.files.options.import_request import ImportRequest
@@ -24,6 +24,8 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.files.import_report import Note
     from weaviate.files.rows import Layout, RowShard
+
+T = TypeVar("T")
 
 
 @dataclass(eq=False)
@@ -53,7 +55,12 @@ class JobContext:
         """The destinations of rows from a backup or a file of failed objects, by class and tenant."""
         self.look_up = UuidLookUp(connection, self.level)
         self.origins = RowOrigins(self.request, is_command=self.is_command)
+        self.first_reads = ClassReads()
         self._reported = set[str]()
+
+    def shared(self, flow: Flow[T]) -> Flow[T]:
+        """Run a flow that reads before the first write, and send no request that the job has just had answered."""
+        return self.first_reads.share(self.connection.apis, flow)
 
     def begin(self, main: Destination, *, is_export: bool) -> None:
         """Set the class and tenant that the call names. `is_export` is True if the rows come from an `Export`."""

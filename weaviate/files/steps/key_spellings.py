@@ -21,7 +21,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import data_type_of, section
 from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid
-from weaviate._server.catalog import FIRST_WITH_ALIASES, is_hidden, read_aliases
+from weaviate._server.catalog import FIRST_WITH_ALIASES, is_hidden, look_up_class, read_aliases
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import (
@@ -56,6 +56,19 @@ class _Row(NamedTuple):
     key: Any
     uuids: list[str]
     values: JsonObject
+
+
+def read_ahead(job: JobContext) -> Flow[None]:
+    """Read the class beside what `KeySpellings.learn` needs, if the rows have a named key."""
+    request = job.request
+    if not (request.class_name and request.uuid) or callable(request.uuid):
+        return
+    reads: list[Flow[object]] = [look_up_class(request.class_name), read_aliases(FIRST_WITH_ALIASES)]
+    if request.delete_missing is None or not request.key_parts:
+        reads.append(TenantPager(job.connection, request.class_name, request.tenant, _SAMPLED_OBJECTS, None).page(""))
+    if request.delete_missing is not None:  # its list asks the node whether the class has replicas
+        reads.append(look_up_class(request.class_name, node_first=True))
+    yield from job.first_reads.read_ahead(job.connection, *reads)
 
 
 class KeySpellings:
@@ -338,7 +351,7 @@ class OtherUuids(Step):
         if not (is_derived and destination.may_have_objects) or destination.spellings:
             return
         spellings = KeySpellings(self._job, destination)
-        was_empty = yield from spellings.learn()
+        was_empty = yield from self._job.shared(spellings.learn())
         other = spellings.unseen_uuid()
         # Without bulk lookups, each additional spelling would cost a request for each row.
         if self._job.is_eager or (other and not (yield from self._job.look_up.finds_in_bulk(destination, other))):

@@ -6,12 +6,20 @@ import math
 import struct
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 import orjson
 
 from weaviate._core.arguments import get_vector, has_rows
-from weaviate._core.definitions import ABOUT, UNNAMED, omit, replication_factor, section
+from weaviate._core.definitions import (
+    ABOUT,
+    UNNAMED,
+    omit,
+    replication_factor,
+    section,
+    vectors_by_name,
+    without_dropped_vectors,
+)
 from weaviate._core.objects import (
     ObjectContent,
     differences,
@@ -26,6 +34,7 @@ from weaviate.connect.encoding import encode_json
 from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes
 from weaviate.data.objects import typed_object
 from weaviate.files.import_report import ROW_ERRORS, Note
+from weaviate.files.rows import SURVEYED_ROWS
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -35,6 +44,11 @@ if TYPE_CHECKING:
     from weaviate.files.steps.destination import ReadPart
     from weaviate.files.steps.job_context import JobContext
     from weaviate.types import JsonObject
+
+T = TypeVar("T")
+
+_FEW_ROWS = 200
+"""The vectors of fewer rows take less time than the request that fetches only those that are needed."""
 
 
 @dataclass(slots=True)
@@ -54,10 +68,33 @@ class RowVectors:
 
 @dataclass(slots=True, kw_only=True)
 class _Row(RowVectors):
-    """A valid row of an import."""
+    """A valid row of an import. With `is_equal`, its object is known to have the same properties and the same text."""
 
     read: ReadPart
     position: int
+    uuid: str
+    is_equal: bool = False
+
+
+class _Unread(NamedTuple):
+    """Stands for the vector of an object that was read without it."""
+
+    uuid: str
+
+
+def in_pages(items: Sequence[T]) -> list[Sequence[T]]:
+    """Split the rows or uuids of a large lookup into equal pages of at least `SURVEYED_ROWS`."""
+    pages = max(1, len(items) // SURVEYED_ROWS)
+    return [items[len(items) * page // pages : len(items) * (page + 1) // pages] for page in range(pages)]
+
+
+def may_count_vectors(job: JobContext, rows: int) -> bool:
+    """Return True if a lookup should leave the vectors out, because a count in the index can show that they exist."""
+    request, main = job.request, job.main
+    stored = vectors_by_name(without_dropped_vectors(main.plan.definition or {}))
+    has_only_declared = request.vector is None and len(stored) == len(request.given_vectors.declared) == 1
+    may_count = main.counts_vectors and checks_indexes(job.connection)
+    return rows >= _FEW_ROWS and has_only_declared and may_count and may_skip_writes(job)
 
 
 def may_skip_writes(job: JobContext) -> bool:
@@ -79,16 +116,52 @@ class VectorReuse:
     def compare(self, parts: Sequence[ReadPart]) -> Flow[list[ReadPart]]:
         """Return the rows of one lookup in their order. Those that equal their objects are in parts of their own."""
         rows = [row for read in parts for row in self._rows_of(read)]
-        for vector in self._vectors:
-            yield from find_vectors(vector, rows)
+        is_indexed = any(read.lacks_vectors for read in parts) and (yield from self._read_needed_vectors(rows))
+        for page in in_pages(rows):
+            for vector in self._vectors:
+                yield from find_vectors(vector, page)
         unchanged = [row for row in rows if self._is_unchanged(row)] if self._needs_no_write else []
-        if unchanged and not (yield from self._is_indexed(rows)):
+        if unchanged and not is_indexed:
+            is_indexed = yield from self._is_indexed(rows)
+        if not is_indexed:
             unchanged = []  # only the row's write closes a gap, and its neighbors may lack their links
         numbers = {row.read.numbers[row.position] for row in unchanged}
+        _add_found_vectors(rows, numbers)
+        return list(_split(parts, numbers, is_indexed=is_indexed))
+
+    def _read_needed_vectors(self, rows: Sequence[_Row]) -> Flow[bool]:
+        """Read the vectors that check the model, or that a changed row can use. Count the others in their index.
+
+        Return True if the index has them all. Otherwise read them too, because an object may have no vector.
+        """
+        (vector,) = self._vectors
         for row in rows:
-            if row.found and row.read.numbers[row.position] not in numbers:
-                row.read.add_vectors(row.position, {name: as_numbers(vector) for name, vector in row.found.items()})
-        return [part for read in parts for part in _split(read, [number in numbers for number in read.numbers])]
+            if row.stored and row.read.lacks_vectors and (text := vector.text(row.stored["properties"])):
+                row.is_equal = text == row.texts.get(vector.name) and self._is_equal(row)
+                row.stored = row.stored | vector_fields({vector.name: _Unread(row.uuid)})
+        if not (needed := _needed_objects(vector, rows)):
+            return False  # every row has a new text
+        yield from self._read_whole(rows, needed)
+        vectors = {row.uuid: each for row in rows if row.stored and (each := vector.found_in(vectors_of(row.stored)))}
+        unread = {uuid for uuid, each in vectors.items() if isinstance(each, _Unread)}
+        if not unread:
+            return False
+        if origin := next((each for uuid, each in vectors.items() if uuid not in unread), None):
+            with suppress(*CHECK_ERRORS):
+                if (yield from self._gaps().has_all(list(vectors), as_numbers(origin))):
+                    return True
+        self._job.main.stop_counting_vectors()
+        yield from self._read_whole(rows, unread)
+        return False
+
+    def _read_whole(self, rows: Sequence[_Row], uuids: Collection[str]) -> Flow[None]:
+        """Read these objects again with their vectors. Their properties come along, because they may have changed."""
+        from weaviate.files.steps.stored_values import read_whole_objects  # other imports need no graphql-core
+
+        found = yield from read_whole_objects(self._job, uuids, uuids)
+        for row in rows:
+            if row.uuid in uuids:
+                row.stored, row.is_equal = found.objects.get(row.uuid), False
 
     def _rows_of(self, read: ReadPart) -> Iterator[_Row]:
         if read.stored is None:
@@ -101,7 +174,7 @@ class VectorReuse:
                 except TypeError:  # the queue for `Embed` fails this row
                     continue
                 filled = {name: text for name, text in texts.items() if text}
-                yield _Row(read.stored.get(uuid), filled, read=read, position=position)
+                yield _Row(read.stored.get(uuid), filled, read=read, position=position, uuid=uuid)
 
     @property
     def _needs_no_write(self) -> bool:
@@ -110,9 +183,13 @@ class VectorReuse:
         return may_skip_writes(self._job) and given.embeds.keys() == given.declared.keys()
 
     def _is_unchanged(self, row: _Row) -> bool:
-        """Return True if writing a row would leave its object as it is. An earlier row with its key may change that."""
+        """Return True if writing a row would leave its object as it is."""
+        return len(row.kept) == len(row.texts) and (row.is_equal or self._is_equal(row))
+
+    def _is_equal(self, row: _Row) -> bool:
+        """Compare a row with its object, apart from the kept vectors. An earlier row with its key may change that."""
         read, stored = row.read, row.stored
-        if stored is None or len(row.kept) < len(row.texts) or (read.repeats and read.repeats[row.position]):
+        if stored is None or (read.repeats and read.repeats[row.position]):
             return False
         values, _, own = read.entries[row.position]
         kept_names = [name for each in self._vectors if each.name in row.kept for name in each.names]
@@ -134,14 +211,28 @@ class VectorReuse:
             return True
         if not self._can_check_index:
             return False
-        main = job.main
-        gaps = IndexGaps(job.connection, main.class_name, main.tenant, "import", definition=main.plan.definition)
         any_vectors = {name: as_numbers(each) for name, each in vectors_of(next(iter(objects.values()))).items()}
         try:
-            return not (yield from gaps.has_any(list(objects), any_vectors))
+            return not (yield from self._gaps().has_any(list(objects), any_vectors))
         except CHECK_ERRORS as error:
             self._can_check_index = may_pass(error)
             return False
+
+    def _gaps(self) -> IndexGaps:
+        main = self._job.main
+        return IndexGaps(self._job.connection, main.class_name, main.tenant, "import", definition=main.plan.definition)
+
+
+def _needed_objects(vector: DeclaredVector, rows: Sequence[_Row]) -> set[str]:
+    """Return the uuids of the objects whose vectors must be read before the rows can be compared and written."""
+    name = vector.name
+    needed = {row.uuid for row in rows if row.stored and name not in row.texts}
+    for page in in_pages(rows):
+        stored = list(_wanted_texts(vector, page).values())
+        reused = {row.texts.get(name) for row in page if not row.is_equal}
+        used = [*_sample_of(stored), *(each for each in stored if each.text in reused)]
+        needed.update(each.vector.uuid for each in used if isinstance(each.vector, _Unread))
+    return needed
 
 
 def find_vectors(vector: DeclaredVector, rows: Sequence[RowVectors], *, is_dry: bool = False) -> Flow[None]:
@@ -150,20 +241,25 @@ def find_vectors(vector: DeclaredVector, rows: Sequence[RowVectors], *, is_dry: 
     A dry run embeds nothing, so it takes the model to be the same.
     """
     name = vector.name
-    lacking = [row for row in rows if name in row.texts]
-    wanted = {row.texts[name] for row in lacking}
-    own = {id(row): each for row in rows if (each := _stored_text(vector, row.stored)) and each.text in wanted}
+    own = _wanted_texts(vector, rows)
     if not own:
         return
     is_same_model, computed = (True, {}) if is_dry else (yield from check_model(vector, list(own.values())))
-    by_text: Mapping[str, Any] = {each.text: each.vector for each in own.values()} if is_same_model else computed
-    for row in lacking:
+    known = {each.text: each.vector for each in own.values() if not isinstance(each.vector, _Unread)}
+    by_text: Mapping[str, Any] = known if is_same_model else computed
+    for row in (row for row in rows if name in row.texts):
         text = row.texts[name]
         if is_same_model and (stored := own.get(id(row))) and stored.text == text:
             row.found[name] = stored.vector
             row.kept.add(name)
         elif by_text.get(text):
             row.found[name] = by_text[text]
+
+
+def _wanted_texts(vector: DeclaredVector, rows: Sequence[RowVectors]) -> dict[int, StoredText]:
+    """Return the objects that have the text of any of the rows, by the `id` of their own row."""
+    wanted = {row.texts.get(vector.name) for row in rows}
+    return {id(row): each for row in rows if (each := _stored_text(vector, row.stored)) and each.text in wanted}
 
 
 def _stored_text(vector: DeclaredVector, item: JsonObject | None) -> StoredText | None:
@@ -179,12 +275,22 @@ def _are_identical(values: JsonObject, stored: JsonObject) -> bool:
     return values == stored and all(type(value) is type(stored[name]) for name, value in values.items())
 
 
-def _split(read: ReadPart, is_unchanged: Sequence[bool]) -> Iterator[ReadPart]:
-    """Yield the unchanged rows of a chunk, and then the others."""
-    if any(is_unchanged):
-        yield replace(read.where(is_unchanged), stored=None, is_unchanged=True)
-    if not all(is_unchanged):
-        yield replace(read.where([not each for each in is_unchanged]), stored=None)
+def _add_found_vectors(rows: Sequence[_Row], unchanged: Collection[int]) -> None:
+    """Give the rows that will be written the vectors that were found for them."""
+    for row in rows:
+        if row.found and row.read.numbers[row.position] not in unchanged:
+            row.read.add_vectors(row.position, {name: as_numbers(vector) for name, vector in row.found.items()})
+
+
+def _split(parts: Sequence[ReadPart], unchanged: Collection[int], *, is_indexed: bool) -> Iterator[ReadPart]:
+    """Yield the rows of each chunk whose numbers are `unchanged`, and then its others."""
+    for read in parts:
+        compared = replace(read, stored=None, is_indexed=is_indexed and read.stored is not None)
+        flags = [number in unchanged for number in read.numbers]
+        if any(flags):
+            yield replace(compared.where(flags), is_unchanged=True)
+        if not all(flags):
+            yield compared.where([not flag for flag in flags])
 
 
 def drop_unnamed_columns(job: JobContext, read: ReadPart, declared: Iterable[DeclaredVector]) -> None:
@@ -229,12 +335,11 @@ def check_model(vector: DeclaredVector, stored: Sequence[StoredText]) -> Flow[tu
 
     People change their model and repeat the import, and nothing is stored about the model. The result is not
     remembered, because an interrupted change leaves a class with the vectors of both models.
-
-    The oldest write shows a former model, even if other objects already have the new one. The newest write shows a
-    program that changes texts without `embed`. The longest text shows another limit of tokens.
     """
     by_time = sorted(stored, key=lambda each: each.update_time)
-    sample = [by_time[0], by_time[-1], max(by_time, key=lambda each: len(each.text))]
+    sample = _sample_of([each for each in stored if not isinstance(each.vector, _Unread)])
+    if not sample:  # another program has just deleted its objects
+        return False, {}
     first = yield from vector.compute(each.text for each in sample)
     difference = max(_difference(as_numbers(each.vector), first[each.text]) for each in sample)
     if difference <= _ROUNDING:
@@ -246,6 +351,16 @@ def check_model(vector: DeclaredVector, stored: Sequence[StoredText]) -> Flow[tu
     second = yield from vector.compute(texts)
     noise = max(_difference(first[text], second[text]) for text in first)
     return difference <= 2 * noise < math.inf, second
+
+
+def _sample_of(stored: Sequence[StoredText]) -> list[StoredText]:
+    """Return the objects by which the model is checked.
+
+    The oldest write shows a former model, even if other objects already have the new one. The newest write shows a
+    program that changes texts without `embed`. The longest text shows another limit of tokens.
+    """
+    by_time = sorted(stored, key=lambda each: each.update_time)
+    return by_time and [by_time[0], by_time[-1], max(by_time, key=lambda each: len(each.text))]
 
 
 def as_numbers(vector: Any) -> list[Any]:

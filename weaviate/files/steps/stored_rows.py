@@ -37,6 +37,8 @@ from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
 from weaviate.files.plan.import_plan import DUMPED_UUID
 from weaviate.files.rows import PART_BYTES, SURVEYED_ROWS, size_of
+from weaviate.files.steps.earlier_rows import CheckAhead
+from weaviate.files.steps.reused_vectors import may_count_vectors
 from weaviate.files.steps.uuid_look_up import is_unanswerable
 from weaviate.types import JsonObject, is_mapping
 
@@ -53,6 +55,8 @@ _WAITING_SECONDS = 1.0
 _REUSE_SECONDS = 10.0
 """The rows of a stream wait this long with `embed`, where each lookup pays for a check of the model."""
 _HELD_BYTES = 4 * PART_BYTES
+_PAGES_AT_ONCE = 4
+"""This many pages of objects are read or checked side by side on a distant server."""
 
 _IN_A_SYNC = "An update takes no delete_missing, so a sync keeps such a value only if its rows have it"
 
@@ -69,6 +73,7 @@ class StoredRows:
         self._is_on = True
         self._is_rehearsal = is_rehearsal
         self._job = job
+        self._ahead = CheckAhead(job)
         self._finder: DoubtfulRows | None = None
         self._held: deque[ReadPart] = deque()
         self._doubtful: list[ImportedRow] = []
@@ -83,7 +88,7 @@ class StoredRows:
         """True if the rows of the newest plan may stand for stored objects that must be read."""
         main = self._job.main
         may_find_objects = main.reader.uuids.has_key or main.plan.has_dumped_uuids or main.plan.layout.has_instances
-        return (self._applies and may_find_objects) or self._may_reuse(main)
+        return (self._applies and may_find_objects) or self._may_reuse(main) or self._ahead.applies_to(main)
 
     @property
     def _applies(self) -> bool:
@@ -120,11 +125,14 @@ class StoredRows:
         # The rows of a backup have other destinations. They are meant to replace what was stored since.
         if read.destination is self._job.main and self._applies:
             self._doubtful += self._doubts_about(read)
-        if self._doubtful or self._held or self._may_reuse(read.destination):
+        if self._doubtful or self._held or self._may_reuse(read.destination) or self._checks_ahead(read):
             self._hold(read)
         else:
             self._released(read)
         return bool(self._held)
+
+    def _checks_ahead(self, read: ReadPart) -> bool:
+        return not (self._is_rehearsal or self._is_empty) and self._ahead.wants(read)
 
     def _may_reuse(self, destination: Destination) -> bool:
         """Return True if the objects of these rows may have vectors that the client's `embed` would compute again."""
@@ -155,7 +163,11 @@ class StoredRows:
         # The next typed object may refer to a held one, which has no uuid yet.
         has_target = any(map(self._job.request.may_be_target, read.part.items))
         is_late = layout.is_stream and time.monotonic() > self._deadline
-        self.is_due |= self._rows >= SURVEYED_ROWS or self._bytes >= _HELD_BYTES or has_target or is_late
+        self.is_due |= self._rows >= self._most_rows() or self._bytes >= _HELD_BYTES or has_target or is_late
+
+    def _most_rows(self) -> int:
+        reads_pages = self._may_reuse(self._job.main) or not self._doubtful
+        return SURVEYED_ROWS * (_PAGES_AT_ONCE if reads_pages and self._job.connection.saves_round_trips else 1)
 
     def _detach_last_row(self, read: ReadPart) -> None:
         values = read.entries[-1][0]
@@ -175,19 +187,27 @@ class StoredRows:
             raise self._refusal
         if not (self._held and (is_last or self.is_due)):
             return ()
-        target = self._job.target_of(self._job.main)
         reuses = self._may_reuse(self._held[0].destination)
-        try:
-            found = yield from self._read(is_last=is_last, is_whole=reuses)
-            for row in self._doubtful:
-                if row.uuid in found.unclear or (yield from _seems_harmful(target, row, found)):
-                    yield from self._job.look_up.retry(partial(self._check_alone, target, row), target.class_name)
-        except WriteRefusedError as refusal:
-            self._refusal = refusal
-            raise
-        stored = found.objects if reuses else None
-        main = self._job.main
-        return (self._released(replace(it, stored=stored) if it.destination is main else it) for it in self.take())
+        lacks_vectors = reuses and may_count_vectors(self._job, self._rows)
+        stored = None
+        if reuses or self._doubtful:
+            try:
+                found = yield from self._read(is_last=is_last, is_whole=reuses, with_vectors=not lacks_vectors)
+                yield from self._refuse_harm(found)
+            except WriteRefusedError as refusal:
+                self._refusal = refusal
+                raise
+            stored = found.objects if reuses else None
+        checks = not reuses and all(map(self._checks_ahead, self._held))
+        is_indexed = checks and (yield from self._ahead.passes(self._held))
+        marked = partial(replace, stored=stored, lacks_vectors=lacks_vectors, is_indexed=is_indexed)
+        return (self._released(marked(it) if it.destination is self._job.main else it) for it in self.take())
+
+    def _refuse_harm(self, found: Found) -> Flow[None]:
+        target = self._job.target_of(self._job.main)
+        for row in self._doubtful:
+            if row.uuid in found.unclear or (yield from _seems_harmful(target, row, found)):
+                yield from self._job.look_up.retry(partial(self._check_alone, target, row), target.class_name)
 
     def _check_alone(self, target: Target, row: ImportedRow) -> Flow[None]:
         """Ask the rules with the exact object, as the consistency level of the writes has it."""
@@ -219,7 +239,7 @@ class StoredRows:
         while self._held:
             yield self._held.popleft()
 
-    def _read(self, *, is_last: bool, is_whole: bool) -> Flow[Found]:
+    def _read(self, *, is_last: bool, is_whole: bool, with_vectors: bool) -> Flow[Found]:
         """Return the objects of the doubtful rows, with the values that are in doubt, or those of all rows whole."""
         from weaviate.files.steps.stored_values import Found, StoredValues, read_whole_objects
 
@@ -236,7 +256,7 @@ class StoredRows:
                 return Found({}, set())
             if is_whole:
                 uuids = {uuid for read in self._held for uuid in read.valid_uuids()}
-                return (yield from read_whole_objects(job, uuids, set(doubtful)))
+                return (yield from read_whole_objects(job, uuids, set(doubtful), with_vectors=with_vectors))
             return (yield from values.read(doubtful))
         except WeaviateBaseError as error:
             # The first objects may create the tenant. Otherwise they fail, with the right cause.

@@ -20,10 +20,12 @@ from weaviate._core.definitions import (
 from weaviate._core.objects import without_nulls
 from weaviate._query.all_properties import selection_of
 from weaviate._query.stages import QueryApi
+from weaviate.connect.flow import concurrently
 from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns
 from weaviate.data.object_messages import search_objects
 from weaviate.exceptions import WeaviateBaseError
+from weaviate.files.steps.reused_vectors import in_pages
 from weaviate.files.steps.uuid_look_up import is_unanswerable
 from weaviate.gql.get import GetQuery
 from weaviate.search.filters import uuid_filter
@@ -158,17 +160,23 @@ class _ExactQuery(GetQuery[Any]):
         return self._ints
 
 
-def read_whole_objects(job: JobContext, uuids: Collection[str], doubtful: Collection[str]) -> Flow[Found]:
-    """Read all properties, all vectors and the update time. Missing an object that is not `doubtful` does no harm.
+def read_whole_objects(
+    job: JobContext, uuids: Collection[str], doubtful: Collection[str], *, with_vectors: bool = True
+) -> Flow[Found]:
+    """Read all properties, the vectors and the update time. Missing an object that is not `doubtful` does no harm.
 
     Messages leave the vectors packed as bytes. Most are never used, and unpacking them would double a sync's work.
     """
+    found = Found({}, set())
     if not uuids:
-        return Found({}, set())
+        return found
     definition = without_dropped_vectors(job.main.plan.definition or {})
-    properties, vectors = properties_by_name(definition), vectors_by_name(definition)
-    values = StoredValues(job, properties, vectors, with_times=True)
-    found = yield from values.read_most(sorted(uuids), doubtful)
+    vectors = vectors_by_name(definition) if with_vectors else ()
+    values = StoredValues(job, properties_by_name(definition), vectors, with_times=True)
+    reads = [values.read_most(page, [it for it in page if it in doubtful]) for page in in_pages(sorted(uuids))]
+    for objects, unclear in (yield from concurrently(reads, len(reads))):
+        found.objects.update(objects)
+        found.unclear.update(unclear)
     references = reference_targets(definition).keys()
     for item in found.objects.values():
         stored = item["properties"] = section(item, "properties")
