@@ -101,6 +101,12 @@ def is_countable(draft):
     return bool(draft.depth) or not draft.has("with_hybrid", *VECTOR_SEARCHES)
 
 
+def has_total_on_page(draft):
+    if draft.has("with_group_by", "with_mmr") or (draft.searches and draft.sort_keys):
+        return False
+    return bool(draft.depth) or is_countable(draft) or (bool(draft.max_distance) and not draft.has("with_autocut"))
+
+
 # Rows
 
 

@@ -95,7 +95,7 @@ class Trial:
 
 class GetTrial(Trial):
     clauses = GET_CLAUSES
-    calls = ("do", "first", "count", "copy", "into", "into_before_clauses", "multi_get", "other_order", "dicts")
+    calls = ("do", "first", "count", "page", "copy", "into", "into_before_clauses", "multi_get", "other_order", "dicts")
 
     def __init__(self, shop, draw, methods):
         super().__init__(shop, draw, methods)
@@ -114,12 +114,14 @@ class GetTrial(Trial):
     def allowed_errors(self, call):
         if call == "do":
             yield from rules.allowed_errors(self.draft)
-        if call == "count":
+        if call in {"count", "page"}:
             yield from rules.allowed_errors_of_total(self.draft)
         if call == "first" and self.draft.has("with_generate", "with_rerank") and not self.draft.limit:
             yield "first() needs a limit"
         if call == "count" and not rules.is_countable(self.draft):
             yield "count()"
+        if call == "page" and not rules.has_total_on_page(self.draft):
+            yield "page()"
         if call.startswith("into") and self.draft.group and not self.draft.searches:
             yield "uuid is required"  # the server's rows are empty
         if call.startswith("into") and self.draft.has("with_all_properties"):
@@ -165,6 +167,15 @@ class GetTrial(Trial):
         total = self.query().count()
         check("total", total, rules.total(self.draft))
         self.check_effect()
+
+    def page(self):
+        stock = self.model.stock.agg.sum
+        page = self.query().page(stock)
+        self.check_objects(page.hits)
+        if not self.draft.has("with_autocut"):
+            check("total", page.total, rules.total(self.draft))
+        if not self.draft.depth:
+            check("sum", page[stock] or 0, sum(rules.stocks(rules.matches(self.draft))))
 
     def copy(self):
         original = self.query()

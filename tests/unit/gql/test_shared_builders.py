@@ -168,6 +168,7 @@ CHANGES = {
 SENDS = {
     "do": lambda _, query: query.do(),
     "first": lambda _, query: query.first(),
+    "page": lambda _, query: query.page(),
     "into": lambda _, query: query.into(Hit).do(),
     "multi_get": lambda client, query: client.query.multi_get([query]).do(),
     "into in multi_get": lambda client, query: client.query.multi_get([query.into(Hit)]).do(),
