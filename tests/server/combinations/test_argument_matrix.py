@@ -31,6 +31,14 @@ from weaviate.files.sources import FileOptions
 METHODS = sorted({row.method for row in TABLE.values()})
 
 
+@pytest.fixture(scope="module", autouse=True)
+def _replacements_may_erase_vectors():
+    """Each cell writes a new text, and a refusal for that would hide the effects of its keywords."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("WEAVIATE_TYPED_ACCEPT", "erased-vector")
+        yield
+
+
 @pytest.fixture(scope="module")
 def matrix():
     with workbench(MEMORY, list(CLASSES.values())) as bench:
