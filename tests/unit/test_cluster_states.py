@@ -9,7 +9,7 @@ from uuid import UUID
 import pytest
 
 import weaviate
-from tests.support.cluster import ClusterNode
+from tests.support.cluster import NODES, QUERY, ClusterNode
 from tests.support.definitions import typed
 from tests.support.stand_ins import URL, Clock, answer
 from weaviate import classes as wv
@@ -130,6 +130,23 @@ def test_an_update_without_the_permission_for_nodes_repairs_that_replica_too():
     node.refused = "GET /v1/nodes"
 
     assert JOBS["update"](node.client, "QUORUM") == 8
+
+
+class WithLateShard(OutsideOfQuorum):
+    """A starting node that has loaded one of two shards. It loads the other when the first matches are listed."""
+
+    def outage(self, asked):
+        if not asked.is_one_of(NODES):
+            return None
+        has_listed = any(each.is_one_of(QUERY) and each.level is None for each in self.asked)
+        shards = {"node1": "ab" if has_listed else "a", "node2": "ab", "node3": "ab"}
+        nodes = [{"name": name, "shards": [{"name": each} for each in own]} for name, own in shards.items()]
+        return answer(200, {"nodes": nodes})
+
+
+@pytest.mark.parametrize("job", ["iterate where", "update"])
+def test_a_node_that_loads_its_last_shard_after_the_comparison_is_compared_too(job):
+    assert JOBS[job](WithLateShard(3, leader=Node()).client, "QUORUM") == 8
 
 
 @pytest.mark.parametrize("status", [404, 500])
