@@ -28,9 +28,9 @@ dict with the shapes of its members. The member "*" stands for all names.
 """
 
 from collections.abc import Mapping
-from typing import Final, TypeAlias
+from typing import Final
 
-Shape: TypeAlias = "str | list[Shape] | dict[str, Shape]"
+type Shape = str | list[Shape] | dict[str, Shape]
 '''
 
 _RENAMED = {"Class": "ClassDefinition", "NestedProperty": "NestedPropertyDefinition", "Property": "PropertyDefinition"}
