@@ -36,7 +36,7 @@ def side_by_side(connection: BaseConnection, *flows: Flow[JsonObject]) -> Flow[J
         for flow in flows:
             outcomes += [(yield from _outcome(flow))]
     else:
-        step = Concurrent([*map(_outcome, flows)], len(flows))
+        step = Concurrent([*map(_outcome, flows)], len(flows), shares_deadline=True)
         outcomes += cast("list[JsonObject | WeaviateBaseError]", (yield step))
     data: JsonObject = {}
     for outcome in outcomes:

@@ -13,6 +13,7 @@ from tests.support import expiring_classes
 from tests.support.blocking_facade import blocking_client
 from tests.support.definitions import prop, uid
 from tests.support.loopback import Loopback, respond
+from tests.support.stand_ins import ScriptedLocalMode
 from weaviate.classes import extra_properties
 from weaviate.exceptions import QueryValueError, TenantNotFoundError, WeaviateGraphQLError
 
@@ -136,6 +137,28 @@ def test_a_page_says_what_it_does_not_have(client, ticket):
         list(page)
     with pytest.raises(TypeError, match="page takes metrics"):
         client.query.get(ticket).page(2)
+
+
+def test_all_requests_of_a_page_share_its_total_timeout():
+    ends = []
+
+    class Timed(ScriptedLocalMode):
+        def send(self, request, deadline):
+            ends.append(deadline.at)
+            return super().send(request, deadline)
+
+    definition = {"class": "Ticket", "vectorizer": "none", "properties": PROPERTIES}
+    ticket = expiring_classes.typed(definition)
+    config = weaviate.Config(total_timeout=600)
+    with weaviate.Client("http://localhost:8080", transport=Timed(), additional_config=config) as client:
+        client.schema.create_class(definition)
+        client.batch.import_objects(ROWS, "Ticket")
+        ends.clear()
+
+        client.query.get(ticket).with_near_vector([1, 0], depth=5).page(ticket.n.agg.sum)
+
+    assert len(ends) >= 3
+    assert set(ends) == {ends[0]} != {None}
 
 
 class Rounds:

@@ -1,14 +1,12 @@
-"""The result of `page()`, and the rules for the clauses that a page can have."""
+"""The rules for the clauses that a query needs and may have, so that `page()` can give its exact total."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Generic, TypeVar, overload
+from typing import TYPE_CHECKING, Any
 
 from graphql import value_from_ast_untyped
 
 from weaviate._query.workarounds.keyword_aggregates import check_keyword_search
-from weaviate.classes.metrics import Metric
-from weaviate.classes.record import A
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.searches import ALL_SEARCHES, DEPTH_SEARCHES
 from weaviate.search.thresholds import has_threshold
@@ -18,49 +16,13 @@ if TYPE_CHECKING:
 
     from graphql import ValueNode
 
-    from weaviate.classes.metrics import Tally
-    from weaviate.classes.queries import Aggregated
     from weaviate.types import JsonObject
 
-T = TypeVar("T")
-Hit = TypeVar("Hit")
 
 _OF_PAGES = {"after", "autocut", "boost", "consistencyLevel", "limit", "offset", "sort", "tenant", "where"}
 _OF_PAGES |= ALL_SEARCHES - {"ask"}
 
 _ENDS = frozenset({"certainty", "depth", "distance", "maxVectorDistance"})
-
-
-class Page(Generic[A, Hit]):
-    """One page of a query, with the total and the metrics of all its pages: `page[Article.word_count.agg.mean]`."""
-
-    __slots__ = ("_metrics", "hits", "total")
-
-    hits: list[Hit]
-    """The results on this page, as `do` returns them."""
-    total: int
-    """The number of results on all pages."""
-
-    def __init__(self, hits: list[Hit], metrics: Aggregated[A]) -> None:
-        self.hits = hits
-        self.total = metrics.count
-        self._metrics = metrics
-
-    @overload
-    def __getitem__(self, metric: Tally[A, T]) -> T: ...
-    @overload
-    def __getitem__(self, metric: Metric[A, T]) -> T | None: ...
-    def __getitem__(self, metric: Metric[A, Any]) -> Any:
-        """Return the value of a metric, or None if no object has a value. Raises `KeyError` if `page` didn't get it."""
-        if not isinstance(metric, Metric):  # pyright: ignore[reportUnnecessaryIsInstance]
-            raise TypeError(f"a page takes a metric, {metric!r} was given: its results are in page.hits")
-        try:
-            return self._metrics[metric]
-        except KeyError:
-            raise KeyError(f"the page lacks the metric {metric.key} of {metric.property}: pass it to page()") from None
-
-    def __repr__(self) -> str:
-        return f"Page(total={self.total}, hits={self.hits!r}, metrics={self._metrics.to_dict()!r})"
 
 
 def needs_ranking(arguments: Mapping[str, ValueNode]) -> bool:
