@@ -1,4 +1,4 @@
-"""A sync in one call, with `embed=` and `delete_missing`, next to a hand-written diff.
+"""A sync in one call, by an import and by an update with `embed=` and `delete_missing`, next to a hand-written diff.
 
 Before each run, the source changes 1% of its texts, and loses one document. The server is a real one with an hnsw
 index, so the benchmark needs the binary of the newest server. The model is a stand-in that takes almost no time.
@@ -42,7 +42,7 @@ import sys
 import time
 from hashlib import shake_128
 
-folder, url, way, size, night = *sys.argv[1:4], *map(int, sys.argv[4:])
+folder, url, way, size, night, dimensions = *sys.argv[1:4], *map(int, sys.argv[4:])
 sys.path.insert(0, folder)
 import sync_library
 import weaviate
@@ -56,7 +56,7 @@ texts_seen, requests = [], []
 
 def model(texts):
     texts_seen.append(len(texts))
-    return [[byte - 127.5 for byte in shake_128(text.encode()).digest(384)] for text in texts]
+    return [[byte - 127.5 for byte in shake_128(text.encode()).digest(dimensions)] for text in texts]
 
 def counted(transport, request, deadline, send=HttpTransport.send):
     requests.append(request.method)
@@ -71,6 +71,10 @@ def chunks():
 def one_call(client):
     client.batch.import_objects(chunks(), Chunk, uuid=KEY, delete_missing="all")
 
+def update(client):
+    result = client.batch.update_objects(Chunk, chunks(), uuid=KEY, upsert=True, delete_missing="all")
+    assert result.updated <= size // 100, result
+
 def diff(client):
     stored = client.data_object.iterate(Chunk, properties=[Chunk.title, Chunk.text])
     hashes = {str(each.uuid): hash((each.title, each.text)) for each in stored}
@@ -84,7 +88,7 @@ def diff(client):
 
 embed = weaviate.Embed(model, [Chunk.title, Chunk.text])
 HttpTransport.send = counted
-with weaviate.Client(url, embed={Chunk: embed} if way == "one_call" else None) as client:
+with weaviate.Client(url, embed={Chunk: embed} if way != "diff" else None) as client:
     client.schema.ensure(sync_library)
     requests.clear()
     started, cpu = time.perf_counter(), time.process_time()
@@ -94,7 +98,7 @@ with weaviate.Client(url, embed={Chunk: embed} if way == "one_call" else None) a
     assert client.query.get(Chunk).count() == size - 20 * night
 """
 
-WAYS = {"hand-written diff": "diff", "one call": "one_call"}
+WAYS = {"hand-written diff": "diff", "import_objects": "one_call", "update_objects": "update"}
 
 
 class Run(NamedTuple):
@@ -113,20 +117,21 @@ def main() -> None:
     parser = argparse.ArgumentParser(description="Measure a sync in one call, next to a hand-written diff.")
     parser.add_argument("--sizes", type=int, nargs="+", default=[20_000, 200_000], help="the numbers of chunks")
     parser.add_argument("--rounds", type=int, default=3, help="the number of runs of each way")
+    parser.add_argument("--dimensions", type=int, default=384, help="the length of a vector")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "schema.json").write_text(json.dumps(CHUNK))
         codegen(["classes", f"--schema={folder}/schema.json", f"--out={folder}/sync_library.py"])
         for size in options.sizes:
             with servers.temporary(servers.NEWEST) as server:
-                print_costs(folder, server.url, size, options.rounds)
+                print_costs(folder, server.url, size, options.dimensions, options.rounds)
 
 
-def print_costs(folder: str, url: str, size: int, rounds: int) -> None:
-    """Fill the class, and print the medians of both ways, which take turns."""
+def print_costs(folder: str, url: str, size: int, dimensions: int, rounds: int) -> None:
+    """Fill the class, and print the medians of the ways, which take turns."""
     nights = count()
-    measure(folder, url, "one_call", size, next(nights))
-    runs = [[measure(folder, url, way, size, next(nights)) for way in WAYS.values()] for _ in range(rounds)]
+    measure(folder, url, "one_call", size, next(nights), dimensions)
+    runs = [[measure(folder, url, way, size, next(nights), dimensions) for way in WAYS.values()] for _ in range(rounds)]
     medians = [Run(*map(median, zip(*of_way, strict=True))) for of_way in zip(*runs, strict=True)]
     rows = [
         [
@@ -139,12 +144,12 @@ def print_costs(folder: str, url: str, size: int, rounds: int) -> None:
         for name, run in zip(WAYS, medians, strict=True)
     ]
     header = ["", "seconds", "ratio", "CPU seconds", "requests", "model calls", "texts", "peak MB"]
-    print_table(header, rows, f"{size:,} chunks with 384 dimensions, 1% changed and 20 removed")
+    print_table(header, rows, f"{size:,} chunks with {dimensions} dimensions, 1% changed and 20 removed")
 
 
-def measure(folder: str, url: str, way: str, size: int, night: int) -> Run:
+def measure(folder: str, url: str, way: str, size: int, night: int, dimensions: int) -> Run:
     """Sync in a new process. The source has changed once in each night."""
-    case = Case(way, [sys.executable, "-c", PROGRAM, folder, url, way, str(size), str(night)])
+    case = Case(way, [sys.executable, "-c", PROGRAM, folder, url, way, str(size), str(night), str(dimensions)])
     case.run()
     return Run(*map(float, case.printed[0].split()))
 

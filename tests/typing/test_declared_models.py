@@ -39,10 +39,14 @@ plain.batch.import_objects("a.csv", "Chunk", uuid=("doc", "position"), vector=Em
 key = [Chunk.doc, Chunk.position]
 deleted: int = typed.batch.import_objects(chunks, Chunk, uuid=key, delete_missing=Chunk.doc == "a.md").deleted
 typed.batch.update_objects(Chunk, chunks, uuid=[Chunk.doc, Chunk.position])
+plain.batch.update_objects(Chunk, "chunks.csv", uuid=Chunk.doc, upsert=True, delete_missing="all")
+deleted = typed.batch.update_objects(Chunk, "chunks.csv", uuid=Chunk.doc, upsert=True, delete_missing="all").deleted
+typed.batch.update_objects(Chunk, chunks, uuid=key, upsert=True, delete_missing=Chunk.doc == "a.md")
 typed.data_object.update({"text": "waves"}, Chunk, key_uuid(Chunk, "a.md", 0))
 titles: list[str | None] = [hit.title for hit in typed.query.get(Chunk).with_hybrid("tides").do()]
 async def sync() -> None:
     await waiting.batch.import_objects(chunks, Chunk, uuid=[Chunk.doc, Chunk.position], delete_missing="all")
+    await waiting.batch.update_objects(Chunk, "chunks.csv", uuid=Chunk.doc, upsert=True, delete_missing="all")
 """
 SLIPS = [
     "Embed(encode, Chunk.position)",
@@ -52,6 +56,7 @@ SLIPS = [
     'plain.batch.import_objects(chunks, Chunk, uuid=Chunk.doc, delete_missing=chunks[0].doc == "a.md")',
     "typed.batch.import_objects(chunks, Chunk, uuid=Chunk.doc, delete_missing=True)",
     'typed.batch.import_objects(chunks, Chunk, uuid=Chunk.doc, delete_missing="every")',
+    'typed.batch.update_objects(Chunk, chunks, uuid=Chunk.doc, upsert=True, delete_missing="every")',
     "weaviate.Client(embed={Chunk: encode})",
 ]
 

@@ -41,7 +41,7 @@ def ctrl_c_after(event, give_in):
 
 
 class StallingServer:
-    """Without `may_answer`, it answers only requests for the schema."""
+    """Without `may_answer`, it answers only requests for the schema, and searches."""
 
     def __init__(self):
         self._server = Server()
@@ -49,7 +49,8 @@ class StallingServer:
         self.may_answer.set()
 
     def respond(self, request):
-        if "/schema" not in request.target and not self.may_answer.is_set():
+        is_answered = "/schema" in request.target or request.target.endswith(("/Search", "/graphql"))
+        if not is_answered and not self.may_answer.is_set():
             self.has_stalled.set()
             self.may_answer.wait()
         return self._server.respond(request)

@@ -29,6 +29,7 @@ if TYPE_CHECKING:
 
 REPLACE = 'if_exists="replace" (--if-exists replace)'
 _UPDATE = "batch.update_objects(..., upsert=True) (--if-exists update)"
+_SYNC = "batch.update_objects(..., upsert=True, delete_missing=...) (--if-exists update)"
 
 
 @dataclass(slots=True, kw_only=True)
@@ -45,6 +46,8 @@ class ImportedRow(Write):
     lacking_vectors: Collection[str] = ()
     """The vectors that neither the row nor a vectorizer gives."""
     key_column: str = ""
+    is_of_sync: bool = False
+    """True if the import has `delete_missing`."""
 
 
 def _stored(target: Target, row: Write) -> Flow[JsonObject]:
@@ -159,7 +162,7 @@ def _refuse_erasure(target: Target, write: Write) -> Flow[None]:
     if lost:
         raise WriteRefusedError(
             f"a row would erase {', '.join(lost)} of the stored object {row.uuid}. To change only the values that "
-            f"the rows have, use {_UPDATE}. To replace whole objects, pass {REPLACE}"
+            f"the rows have, use {_SYNC if row.is_of_sync else _UPDATE}. To replace whole objects, pass {REPLACE}"
         )
     known = properties_by_name((yield from target.definition())) if row.lacking_fields else {}
     if lost := sorted(path for item in known.values() for path in _lost_fields(row, item, _filled(stored))):

@@ -66,6 +66,7 @@ _OTHER_WORDS: dict[str, set[Kind]] = {
     "empty-rq": set(),
     "erased-vector": set(),
     "inactive-tenants": set(),
+    "mass-delete": {"import"},
     "no-expiry": {"import", "copy"},
     "stale-replica": set(),
 }

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import lru_cache, partial
@@ -55,11 +54,6 @@ _PAGE_SIZE = 500
 def way_to_accept(name: str) -> str:
     """Return the code that turns a rule off."""
     return f'client.with_options(accept=["{name}"])'
-
-
-def for_shell(message: str) -> str:
-    """Return the message of a `WriteRefusedError` with the option of the commands in place of `way_to_accept`."""
-    return re.sub(r'client\.with_options\(accept=\["([a-z-]+)"\]\)', r"--accept \1", message)
 
 
 @dataclass(slots=True)

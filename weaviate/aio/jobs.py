@@ -15,6 +15,7 @@ from weaviate.connect.flow import BackgroundTasks, Flow
 from weaviate.data.index_flush import hurried_connection
 from weaviate.data.index_gaps import checking_connection
 from weaviate.files.jobs.job_runs import _LOG, T, _is_input_error
+from weaviate.files.jobs.missing_objects import missing_objects_of
 from weaviate.files.jobs.waiting import TaskWaiting, cleaning_up, reads_files
 from weaviate.files.steps.key_spellings import read_ahead
 
@@ -116,7 +117,7 @@ class AsyncImportRun(AsyncJobRun):
                 level = self._engine.settings.consistency_level
                 await checking.run(earlier.finish(checking, level, self._engine.sizer.last_seconds))
             if missing:
-                await self._connection.run(missing.delete(self._bulk.queue.failed, self._rows.counter.replaced))
+                await self._connection.run(self._bulk.delete_missing())
         except BaseException as error:
             await self._end_early(error)
             raise
@@ -225,8 +226,11 @@ class AsyncUpdateRun(AsyncJobRun):
 
     async def run(self) -> UpdateResult:
         """Send all changes, and return the result."""
+        missing = missing_objects_of(self._rows.job)
+        if missing:
+            await self._connection.run(missing.list_scope())
         await self.start()
-        update = self._begin(self._patience)
+        update = self._begin(self._patience, missing)
         lanes = update.lanes
         await self._connection.run(update.prepare())
         try:
@@ -234,14 +238,15 @@ class AsyncUpdateRun(AsyncJobRun):
                 with lanes.keeping_error():
                     await self._send_items(update, advance)
                 with lanes.keeping_error():
-                    while update.needs_model(is_last=True):
-                        advance(await self._connection.run(update.embed()))
+                    await self._run_steps(update, advance, is_last=True)
                 lanes.end_input()
                 while lanes.is_sending:
                     advance(lanes.end_turn(*await self._background.wait()))
-            if lanes.written and not lanes.error:
+            if update.needs_finish and not lanes.error:
                 checking = checking_connection(self._connection)
-                await checking.run(update.finish())
+                await checking.run(update.finish(checking))
+            if missing and not lanes.error:
+                await self._connection.run(update.delete_missing())
         except BaseException as error:
             lanes.stop(error)
             self._background.cancel()
@@ -255,13 +260,22 @@ class AsyncUpdateRun(AsyncJobRun):
             if block := self._rows.steps.take_overtaken_block():
                 await block.flush()
             advance(update.add(item))
-            while update.needs_model(is_last=False):
-                advance(await self._connection.run(update.embed()))
-            polls = update.should_poll()
-            while update.lanes.is_full or (polls and self._background.has_outcome):
-                advance(update.lanes.end_turn(*await self._background.wait()))
+            await self._run_steps(update, advance, is_last=False)
+            await self._end_turns(update, advance)
             if update.lanes.is_stopped:
                 break
+
+    async def _run_steps(self, update: BulkUpdate, advance: Callable[[int], None], *, is_last: bool) -> None:
+        """Make the due lookups and calls of the model, and keep the lanes busy between them."""
+        for step in update.due_steps(is_last=is_last):
+            advance(await self._connection.run(step))
+            await self._end_turns(update, advance)
+
+    async def _end_turns(self, update: BulkUpdate, advance: Callable[[int], None]) -> None:
+        """Wait for room in the lanes, and now and then restart the idle ones."""
+        polls = update.should_poll()
+        while update.lanes.is_full or (polls and self._background.has_outcome):
+            advance(update.lanes.end_turn(*await self._background.wait()))
 
     def _items(self, update: BulkUpdate) -> AsyncIterator[ReadPart | str]:
         """Return the chunks of rows, or the uuids that the filter matches."""

@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate.cli.connection_options import UsageError
-from weaviate.cli.run_report import RunReport
+from weaviate.cli.run_report import NOTHING_DELETED, RunReport
+from weaviate.exceptions import BatchError
 from weaviate.files.jobs.job_runs import UpdateRun
 from weaviate.files.options.import_request import UpdateArguments
 
@@ -25,8 +26,11 @@ def check_update_options(args: Namespace) -> None:
         raise UsageError("--if-exists update takes no --failed: correct the file, and repeat the command")
 
 
-def update_from_file(client: Client, args: Namespace, options: FileOptions) -> int:
-    """Do what `batch.update_objects(..., upsert=True)` does with the file, and return the exit status."""
+def update_from_file(client: Client, args: Namespace, options: FileOptions, scope: object) -> int:
+    """Do what `batch.update_objects(..., upsert=True)` does with the file, and return the exit status.
+
+    `scope` is the argument `delete_missing`.
+    """
     settings = client.batch.configure(objects_per_minute=args.objects_per_minute).settings
     with RunReport("checked" if args.dry_run else "updated", can_keep_failed=False) as report:
         arguments = UpdateArguments(
@@ -47,13 +51,16 @@ def update_from_file(client: Client, args: Namespace, options: FileOptions) -> i
             settings=settings,
             options=options,
             say=lambda note: report.say(note.for_shell()),
+            delete_missing=scope,
         )
         try:
             _account(report, UpdateRun(client._connection, arguments).run())  # pyright: ignore[reportPrivateUsage]
         except BaseException as error:
             if result := getattr(error, "result", None):
                 _account(report, result)
-            raise
+            if not isinstance(error, BatchError):
+                raise
+            report.say(NOTHING_DELETED)
         return report.status
 
 
@@ -61,5 +68,6 @@ def _account(report: RunReport, result: UpdateResult) -> None:
     report.advance("update", result.matches)
     for item in result.failed:
         report.fail(None, f"line {item.line}: {item.reason}")
-    if result.created:
-        report.remark = f"{result.created:,} of them new"
+    report.count_deleted(result.deleted)
+    counts = {"new": result.created, "unchanged": result.unchanged}
+    report.remark = ", ".join(f"{count:,} of them {name}" for name, count in counts.items() if count)

@@ -154,7 +154,7 @@ NOT_COVERED = {
     # These say how to parse a text or to create a class, or how to report failures. tests/unit/files has their tests.
     # tests/server/declared has those of `delete_missing`, which reaches other objects than the written ones.
     "batch.import_objects": _OF_FILES | {"raise_on_error", "delete_missing"},
-    "batch.update_objects": _OF_FILES | {"raise_on_error"},
+    "batch.update_objects": _OF_FILES | {"raise_on_error", "delete_missing"},
     # This needs a cluster.
     "data_object.get": {"node_name"},
     "data_object.get_by_id": {"node_name"},

@@ -226,13 +226,15 @@ class TestRefusalsBeforeTheFirstWrite:
 
     def test_of_rows_that_would_erase_a_value(self, filled):
         without_title = [{"doc": "report.md#0", "text": "tides"}]
-        with pytest.raises(ValueError, match="would erase title.*An update takes no delete_missing"):
+        with pytest.raises(ValueError, match=r"would erase title.*update_objects\(.*upsert=True, delete_missing="):
             filled.sync(without_title)
         assert filled.keys() == KEYS
 
-        assert filled.sync([without_title[0] | {"title": "report.md"}]).deleted == 8
+        update = filled.client.batch.update_objects
+        assert update(filled.chunk, without_title, uuid="doc", upsert=True, delete_missing="all").deleted == 8
+        assert filled.client.query.get(filled.chunk).first().title == "report.md"
         assert filled.sync(without_title, if_exists="replace").stored == 1
 
-    def test_of_an_update(self, filled, chunk):
-        with pytest.raises(TypeError, match="delete_missing"):
+    def test_of_an_update_that_is_no_upsert(self, filled, chunk):
+        with pytest.raises(TypeError, match="delete_missing .* needs rows and upsert=True"):
             filled.client.batch.update_objects(chunk, EVERYTHING[:1], uuid="doc", delete_missing="all")

@@ -169,7 +169,11 @@ def transport(request, model):
 
 
 @pytest.fixture
-def project(model, transport):
+def project(model, transport, request, tmp_path):
+    if "1.24" in request.node.name:  # the page advises the import for this server
+        job = tmp_path / "sync.py"
+        job.write_text(job.read_text().replace("update_objects(Article, articles", "import_objects(articles, Article"))
+        job.write_text(job.read_text().replace(" upsert=True,", ""))
     return Project(model, transport)
 
 
@@ -238,7 +242,7 @@ def test_a_night_can_end_after_any_write(project, wednesday):
         else:
             break
 
-    assert 2 <= writes < 19, "the night has an import and a delete"
+    assert 2 <= writes < 19, "the night has writes and a delete"
     project.assert_has(TUESDAY)
     project.assert_searchable()
 
@@ -295,17 +299,18 @@ def vectors_by_post(project):
 
 @on(NEWEST)
 def test_a_vectorizer_embeds_only_changed_texts(with_vectorizer):
+    monday, tuesday = ([row._replace(title=row.title or None) for row in rows] for rows in (MONDAY, TUESDAY))
     project = with_vectorizer(VECTORIZER)
-    project.night(TUESDAY)
-    of_a_first_import = vectors_by_post(project)
-    project.night(MONDAY)
+    project.night(tuesday)
+    of_a_first_night = vectors_by_post(project)
+    project.night(monday)
 
-    embedded = " ".join(project.night(TUESDAY)).lower()
+    embedded = " ".join(project.night(tuesday)).lower()
 
-    assert set(project.stored()) == set(TUESDAY)
-    assert vectors_by_post(project) == of_a_first_import
+    assert set(project.stored()) == set(tuesday)
+    assert vectors_by_post(project) == of_a_first_night
     assert {row.title for row in TUESDAY if row.title.lower() in embedded} == {"", "Bees", "Bread", "Rain", "Tides"}
-    assert project.night(TUESDAY) == []
+    assert project.night(tuesday) == []
 
 
 SQLMODEL_TABLE = """
@@ -378,8 +383,8 @@ def test_the_rows_can_come_from_an_orm(table, lines, tmp_path):
 
     assert finished.stderr == ""
     assert finished.stdout.splitlines() == [
-        "9 stored, 0 deleted",
-        "9 stored, 1 deleted",
-        "9 stored, 0 deleted",
+        "9 created, 0 updated, 0 unchanged, 0 deleted",
+        "1 created, 7 updated, 1 unchanged, 1 deleted",
+        "0 created, 0 updated, 9 unchanged, 0 deleted",
         str([tuple(row) for row in TUESDAY]),
     ]

@@ -1,6 +1,7 @@
 """Repeated imports with `embed=`: the check of the model, damaged indexes, replicas, failures, and their requests."""
 
 import asyncio
+import json
 import math
 
 import pytest
@@ -272,3 +273,79 @@ def test_a_key_with_few_permissions_gets_its_vectors(key):
     stored = node.own.objects().values()
     assert [vector for _, vector in stored] == [vector_of(values["text"]) for values, _ in stored]
     assert len(stored) == 5
+
+
+class TestTheCountsOfAnImport:
+    def counts(self, client, rows, **options):
+        result = client.batch.import_objects(rows, "Chunk", **options)
+        return result.created, result.updated, result.unchanged
+
+    def test_with_a_declared_model_each_stored_row_has_one(self):
+        client = connect(ScriptedLocalMode(), Model())
+        rows = some_rows(5)
+        assert self.counts(client, rows[:4], uuid="doc") == (4, 0, 0)
+        rows[0]["text"], rows[1]["text"] = "changed", "rejected"
+
+        with pytest.warns(UserWarning, match="1 of 5 objects were not stored"):
+            assert self.counts(client, rows, uuid="doc", raise_on_error=False) == (1, 1, 2)
+
+    def test_a_lookup_that_is_refused_gives_none(self):
+        server = DamagedIndex(chunk_class(vectorIndexType="flat"))
+        client = connect(server, Model(), query_api="graphql")
+        self.counts(client, some_rows(2), uuid="doc")
+        server.fault = lambda request: (
+            answer(403) if "graphql" in request.target or request.target.startswith("/v1/objects") else None
+        )
+
+        assert self.counts(client, some_rows(2), uuid="doc", if_exists="replace") == (None, None, None)
+
+    def test_without_a_model_only_new_objects_are_known(self):
+        client = weaviate.Client(URL, transport=ScriptedLocalMode())
+
+        assert self.counts(client, some_rows(2), uuid="doc") == (2, 0, 0)
+        assert self.counts(client, some_rows(3), uuid="doc") == (None, None, None)
+        assert self.counts(client, some_rows(4), uuid="doc", if_exists="skip") == (1, 0, 0)
+        assert self.counts(client, some_rows(2)) == (2, 0, 0)
+
+
+class TestAnUpdateByKey:
+    def test_only_changed_values_are_sent(self):
+        server = ScriptedLocalMode()
+        client = connect(server, Model())
+        rows = [row | {"position": 0} for row in some_rows(3)]
+        client.batch.import_objects(rows, "Chunk", uuid="doc")
+        rows[0]["position"] = 1
+
+        client.batch.update_objects("Chunk", rows, uuid="doc", upsert=True)
+
+        patches = [json.loads(each.content) for each in server.requests if each.method == "PATCH"]
+        assert [(each["properties"], "vector" in each or "vectors" in each) for each in patches] == [
+            ({"position": 1}, False)
+        ]
+
+    @pytest.mark.parametrize("position", [0, 1], ids=["equal", "with another number"])
+    def test_a_row_whose_kept_vector_the_index_lacks_raises_before_any_delete(self, monkeypatch, position):
+        skip_waits(monkeypatch)
+        server = DamagedIndex(chunk_class(vectorIndexType="flat"))
+        client = connect(server, Model(), query_api="graphql")
+        client.batch.import_objects([row | {"position": 0} for row in some_rows(4)], "Chunk", uuid="doc")
+        server.gaps.add(key_uuid("Chunk", "d1"))
+        rows = [row | {"position": position} for row in some_rows(3)]
+
+        with pytest.raises(WeaviateBaseError, match=r"miss 1 skipped object.*schema\.repair_index") as caught:
+            client.batch.update_objects("Chunk", rows, uuid="doc", upsert=True, delete_missing="all")
+        assert caught.value.result.deleted == 0
+
+        client.schema.repair_index("Chunk")
+        assert client.batch.update_objects("Chunk", rows, uuid="doc", upsert=True, delete_missing="all").deleted == 1
+
+    def test_a_row_that_equals_a_stale_replica_is_written(self):
+        node = ClusterNode(LocalTransport(production_schema=True), production_schema=True)
+        uuid = key_uuid("Note", "d0")
+        for replica, text in (node.own, "text 0"), (node.majority, "newer"):
+            replica.ask("POST", "/schema", chunk_class("Note", replicationConfig={"factor": 3}))
+            replica.put(uuid, {"doc": "d0", "text": text}, vector_of(text))
+
+        connect(node, Model(), "Note").batch.update_objects("Note", some_rows(1), uuid="doc")
+
+        assert node.majority.objects()[uuid] == (some_rows(1)[0], vector_of("text 0"))

@@ -236,7 +236,7 @@ def test_the_first_option_in_the_refusal_of_an_edited_spreadsheet_keeps_the_vect
     capsys.readouterr()
 
     assert run(database, "import", path, *flags) == 1
-    option = re.search(r"would erase the vector .*?update_objects.*?\((--.*?)\)", capsys.readouterr().err)[1]
+    option = re.search(r"would erase the vector .*?use (--.*?)\. ", capsys.readouterr().err)[1]
     assert run(database, "import", path, *shlex.split(option), *flags) == 0
 
     assert re.search(r"(checked|updated) 13 objects in .*, 1 of them new", capsys.readouterr().err)

@@ -126,6 +126,6 @@ def test_the_async_client_reads_a_queryset_asynchronously(strict_book, options):
         async with weaviate.AsyncClient(":memory:") as client:
             imported = await client.batch.import_objects(QuerySet(), strict_book, uuid="id", **options)
             updated = await client.batch.update_objects(strict_book, QuerySet(), uuid="id", **options)
-        return imported.stored, updated.updated
+        return imported.stored, updated.unchanged
 
     assert asyncio.run(main()) == (2, 2)

@@ -13,6 +13,7 @@ from weaviate.connect.flow import BackgroundThreads, Flow
 from weaviate.data.index_flush import hurried_connection
 from weaviate.data.index_gaps import checking_connection
 from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
+from weaviate.files.jobs.missing_objects import missing_objects_of
 from weaviate.files.jobs.waiting import ThreadWaiting, cleaning_up, reads_files
 from weaviate.files.steps.key_spellings import read_ahead
 
@@ -112,7 +113,7 @@ class ImportRun(JobRun):
                 level = self._engine.settings.consistency_level
                 checking.run(earlier.finish(checking, level, self._engine.sizer.last_seconds))
             if missing:
-                self._connection.run(missing.delete(self._bulk.queue.failed, self._rows.counter.replaced))
+                self._connection.run(self._bulk.delete_missing())
         except BaseException as error:
             self._end_early(error)
             raise
@@ -221,8 +222,11 @@ class UpdateRun(JobRun):
 
     def run(self) -> UpdateResult:
         """Send all changes, and return the result."""
+        missing = missing_objects_of(self._rows.job)
+        if missing:
+            self._connection.run(missing.list_scope())
         self.start()
-        update = self._begin(self._patience)
+        update = self._begin(self._patience, missing)
         lanes = update.lanes
         self._connection.run(update.prepare())
         try:
@@ -230,14 +234,15 @@ class UpdateRun(JobRun):
                 with lanes.keeping_error():
                     self._send_items(update, advance)
                 with lanes.keeping_error():
-                    while update.needs_model(is_last=True):
-                        advance(self._connection.run(update.embed()))
+                    self._run_steps(update, advance, is_last=True)
                 lanes.end_input()
                 while lanes.is_sending:
                     advance(lanes.end_turn(*self._background.wait()))
-            if lanes.written and not lanes.error:
+            if update.needs_finish and not lanes.error:
                 checking = checking_connection(self._connection)
-                checking.run(update.finish())
+                checking.run(update.finish(checking))
+            if missing and not lanes.error:
+                self._connection.run(update.delete_missing())
         except BaseException as error:  # noqa: BLE001 - raised by `report`
             lanes.stop(error)
             self._background.cancel()
@@ -251,13 +256,22 @@ class UpdateRun(JobRun):
             if block := self._rows.steps.take_overtaken_block():
                 block.flush()
             advance(update.add(item))
-            while update.needs_model(is_last=False):
-                advance(self._connection.run(update.embed()))
-            polls = update.should_poll()
-            while update.lanes.is_full or (polls and self._background.has_outcome):
-                advance(update.lanes.end_turn(*self._background.wait()))
+            self._run_steps(update, advance, is_last=False)
+            self._end_turns(update, advance)
             if update.lanes.is_stopped:
                 break
+
+    def _run_steps(self, update: BulkUpdate, advance: Callable[[int], None], *, is_last: bool) -> None:
+        """Make the due lookups and calls of the model, and keep the lanes busy between them."""
+        for step in update.due_steps(is_last=is_last):
+            advance(self._connection.run(step))
+            self._end_turns(update, advance)
+
+    def _end_turns(self, update: BulkUpdate, advance: Callable[[int], None]) -> None:
+        """Wait for room in the lanes, and now and then restart the idle ones."""
+        polls = update.should_poll()
+        while update.lanes.is_full or (polls and self._background.has_outcome):
+            advance(update.lanes.end_turn(*self._background.wait()))
 
     def _items(self, update: BulkUpdate) -> Iterator[ReadPart | str]:
         """Return the chunks of rows, or the uuids that the filter matches."""

@@ -1,4 +1,4 @@
-"""`delete_missing`: after an import, deletes the objects of a scope that its source lacks."""
+"""`delete_missing`: after an import or an upsert, deletes the objects of a scope that its source lacks."""
 
 from __future__ import annotations
 
@@ -7,17 +7,15 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.arguments import batched, count_text
 from weaviate._core.uuids import CONTENT, PackedUuids
 from weaviate._given.user_models import check_typed_arguments
-from weaviate._query.conditions import by_uuids
-from weaviate._query.exact_texts import compared_clauses, owner_of, text_conditions
 from weaviate._server.catalog import look_up_class
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._server.patience import Patience
+from weaviate._write.write import way_to_accept
 from weaviate.batch.delete_results import count_of
 from weaviate.batch.deletion import Deletion
 from weaviate.connect.transport import extend_message
 from weaviate.data.object_reader import WriteTargets
 from weaviate.exceptions import BatchError, WeaviateBaseError, WriteRefusedError
-from weaviate.gql.where import plain_where
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -31,15 +29,28 @@ _UUIDS_PER_REQUEST = 1000
 
 _EVERY_OBJECT = {"path": ["id"], "operator": "Like", "valueText": "*"}
 
+_MASS_DELETE = "mass-delete"
+_FEWEST_GUARDED = 20
+"""A class with fewer objects may shrink by any share."""
+
+
+def missing_objects_of(job: JobContext) -> MissingObjects | None:
+    """Return the deletes of a job, or None if it has no `delete_missing`."""
+    return None if job.request.delete_missing is None else MissingObjects(job)
+
 
 class MissingObjects:
-    """Lists the scope before the source is read, so that an object which another program adds meanwhile stays."""
+    """Lists the scope before the source is read, so that an object which another program adds meanwhile stays.
+
+    A dry run only counts what it would delete.
+    """
 
     def __init__(self, job: JobContext) -> None:
         self.deleted = 0
         self._job = job
         self._name = job.request.class_name
         self._tenant = job.request.tenant
+        self._title = "the import" if job.request.policy.kind == "import" else "the update"
         self._where = _filter_of(job.request.delete_missing)
         check_typed_arguments(job.request.given_class, job.request.delete_missing)
         self._used = PackedUuids()
@@ -65,7 +76,7 @@ class MissingObjects:
             exact=True,
             tenant=self._tenant,
             consistency_level=self._job.level or "QUORUM",
-            patience=Patience(self._job.connection, "the import"),
+            patience=Patience(self._job.connection, self._title),
             deletes=True,
         )
         uuids = set[str]()
@@ -81,9 +92,10 @@ class MissingObjects:
         """Delete the listed objects that have no row, unless the source may be incomplete or for another scope."""
         if failed:
             error = BatchError(failed)
-            extend_message(error, "delete_missing has deleted nothing: correct these rows, and repeat the import")
+            extend_message(error, f"delete_missing has deleted nothing: correct these rows, and repeat {self._title}")
             raise error
         missing = self._listed
+        before = len(missing)
         missing.difference_update(self._used)
         if not missing:
             return
@@ -92,13 +104,29 @@ class MissingObjects:
         if self._where is not None:  # a row or another program may have moved objects
             in_scope = yield from self._list()
             missing &= in_scope
-            has_row_in_scope = not in_scope.isdisjoint(self._used)
+            if not self._job.is_dry:  # a dry run has stored no row
+                has_row_in_scope = not in_scope.isdisjoint(self._used)
         if missing and not has_row_in_scope:
             raise WriteRefusedError(
                 f"delete_missing would delete all {count_text(len(missing))} of its scope, because no row is in it. "
                 f"Nothing was deleted. If you mean that, call {self._call_that_deletes_all()}"
             )
-        yield from self._delete(sorted(missing))
+        if self._where is None and 2 * len(missing) > before:
+            self._refuse_short_source(before)
+        if self._job.is_dry:
+            self.deleted = len(missing)
+        else:
+            yield from self._delete(sorted(missing))
+
+    def _refuse_short_source(self, before: int) -> None:
+        """Raise if less than half as many objects would be left. A source that was cut off looks complete."""
+        after = len(set(self._used))
+        if before >= _FEWEST_GUARDED and 2 * after < before and _MASS_DELETE not in self._job.connection.accepted:
+            place = self._name if self._tenant is None else f"the tenant {self._tenant!r} of {self._name}"
+            raise WriteRefusedError(
+                f"delete_missing would shrink {place} from {before:,} objects to {after:,}, so the source may be "
+                f"incomplete. Nothing was deleted. If you mean it, use {way_to_accept(_MASS_DELETE)}"
+            )
 
     def _call_that_deletes_all(self) -> str:
         tenant = "" if self._tenant is None else f", tenant={self._tenant!r}"
@@ -116,6 +144,8 @@ class MissingObjects:
             )
 
     def _delete(self, uuids: list[str]) -> Flow[None]:
+        from weaviate._query.conditions import by_uuids
+
         for where in map(by_uuids, batched(uuids, _UUIDS_PER_REQUEST)):
             deletion = Deletion(self._job.connection, self._name, where, "minimal", self._tenant, self._job.level)
             answer = yield from deletion.run(dry_run=False, repeat=True, exact=False)
@@ -123,12 +153,14 @@ class MissingObjects:
             if failed := count_of(answer, "failed"):
                 raise WeaviateBaseError(
                     f"delete_missing could not delete {count_text(failed)}, as happens in a read-only shard. "
-                    "All rows are stored. Repeat the import when the server accepts deletes"
+                    f"All rows are stored. Repeat {self._title} when the server accepts deletes"
                 )
 
 
 def _filter_of(scope: Any) -> JsonObject | None:
     """Check the argument `delete_missing`, and return its filter, or None for all objects."""
+    from weaviate.gql.where import plain_where  # other jobs need no graphql-core
+
     advice = 'delete_missing must be a filter such as Chunk.doc == "a.pdf", or "all"'
     if isinstance(scope, bool):  # `chunk.doc == "a.pdf"`, with an object in place of its class
         raise TypeError(f"{advice}, {scope} was given")
@@ -141,6 +173,8 @@ def _filter_of(scope: Any) -> JsonObject | None:
 
 def _refuse_patterns_of_words(where: JsonObject | None, class_name: str, definition: JsonObject) -> Flow[None]:
     """Raise for `Like` on a text that is split into words, where "report*" also matches "old/report.pdf"."""
+    from weaviate._query.exact_texts import compared_clauses, owner_of, text_conditions
+
     patterns = compared_clauses(where, {"Like"})
     classes = {class_name: definition}
     for name in sorted({owner_of(clause, class_name) for clause in patterns} - classes.keys()):

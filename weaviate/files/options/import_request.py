@@ -97,7 +97,7 @@ class ImportRequest:
     creates: bool = True
     """False for an update without `upsert`, which creates no objects."""
     delete_missing: object = None
-    """The scope in which the import deletes the objects that its source lacks."""
+    """The scope in which the job deletes the objects that its source lacks."""
     declared: DeclaredClass | None = None
     """The vectors that the client's `embed` computes for the rows that have none."""
 
@@ -373,6 +373,7 @@ class UpdateArguments:
     say: Callable[[Note], None] | None = None
     """Takes the notes of a command, which also reports the failed rows itself."""
     declared: DeclaredClass | None = None
+    delete_missing: object = None
 
     def __post_init__(self) -> None:
         if self.exact is not None:
@@ -402,6 +403,8 @@ class UpdateArguments:
             raise TypeError(f"with where or all_objects, changes must be one dict of new values, {kind} was given")
         if is_one and (self.upsert or self.uuid is not None):
             raise TypeError("upsert and uuid are for rows: a filter finds only objects that exist")
+        if self.delete_missing is not None and not self.upsert:
+            raise TypeError("delete_missing makes a class match its rows, so it needs rows and upsert=True")
         if self.exact and self.has_rows:
             raise TypeError("exact=True is for the texts of where: rows find their objects by uuid")
         if isinstance(self.changes, bytes):

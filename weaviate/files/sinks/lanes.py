@@ -14,7 +14,7 @@ from __future__ import annotations
 import math
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Literal, TypeAlias
 
 from weaviate._server.error_texts import is_target_missing
 from weaviate._server.patience import Attempts, Patience, may_be_stored, outage_of
@@ -32,7 +32,10 @@ if TYPE_CHECKING:
 
     from weaviate.files.options.import_request import UpdateArguments
     from weaviate.files.sinks.patches import Change, Patches
+    from weaviate.files.steps.stored_changes import StoredChanges
     from weaviate.types import JsonObject
+
+_Outcome: TypeAlias = "Literal['created', 'updated', 'unchanged'] | _Failure"
 
 _TURN = 50
 """The maximum number of changes that a lane sends in one turn. Four turns per lane may be queued."""
@@ -53,13 +56,13 @@ _WAITING_BYTES = 2**25
 class Lane:
     """A queue of changes that are sent in order.
 
-    `outcomes` has the result of each change that was sent so far: True if the object was created, False if it was
-    updated, or a `_Failure`. The lane's thread only reads `changes` and appends to `outcomes`. The rest belongs to the
-    caller's thread. `held` is the last change that was kept for a second attempt, because its target was missing.
+    `outcomes` has the result of each change that was sent so far. The lane's thread only reads `changes` and appends to
+    `outcomes`. The rest belongs to the caller's thread. `held` is the last change that was kept for a second attempt,
+    because its target was missing.
     """
 
     changes: list[Change] = field(default_factory=list["Change"])
-    outcomes: list[bool | _Failure] = field(default_factory=list["bool | _Failure"])
+    outcomes: list[_Outcome] = field(default_factory=list["_Outcome"])
     is_sending: bool = False
     held: Change | None = None
 
@@ -103,6 +106,7 @@ class Lanes:
         self,
         arguments: UpdateArguments,
         patches: Patches,
+        stored: StoredChanges,
         start: Callable[[Lane, Steps[None]], None],
         patience: Patience,
     ) -> None:
@@ -116,6 +120,7 @@ class Lanes:
         self._connection = patches.target.connection
         self._arguments = arguments
         self._patches = patches
+        self._stored = stored
         self._start = start
         self._patience = patience
         self._name = patches.request.class_name
@@ -206,7 +211,7 @@ class Lanes:
             return False
         return any(other.changes[0].number < change.number for other in self._lanes if other.changes)
 
-    def _turns(self, changes: list[Change], queued: list[Change], outcomes: list[bool | _Failure]) -> Steps[None]:
+    def _turns(self, changes: list[Change], queued: list[Change], outcomes: list[_Outcome]) -> Steps[None]:
         """Send `changes`, and then more of the growing list `queued` while the caller is in its source or its model."""
         while changes:
             yield from self._turn(changes, outcomes)
@@ -215,12 +220,17 @@ class Lanes:
                 return
             changes = queued[len(outcomes) : len(outcomes) + _TURN]
 
-    def _turn(self, changes: list[Change], outcomes: list[bool | _Failure]) -> Steps[None]:
+    def _turn(self, changes: list[Change], outcomes: list[_Outcome]) -> Steps[None]:
         """Send the changes in order and append each result to `outcomes`. Stop at the first failure."""
         rate = None if self._arguments.dry_run else self._arguments.settings.objects_per_minute
         if any(change.expiring for change in changes):
             changes = yield from self._connection.steps(self._patches.find_living(changes))
+        if any(change.needs_look_up for change in changes):
+            changes = yield from self._connection.steps(self._stored.compare(changes))
         for change in changes:
+            if change.is_unchanged:
+                outcomes.append("unchanged")
+                continue
             if rate is not None:
                 yield Pause(self._pacer.reserve(60 / rate, self._connection.clock(), math.inf))
             if self.is_stopped:
@@ -230,11 +240,10 @@ class Lanes:
             if isinstance(outcome, _Failure):
                 return  # the caller decides whether to go on
 
-    def _send(self, change: Change) -> Steps[bool | _Failure]:
-        """Send one change, and retry after transient errors. Return True if the object was created, or a failure.
+    def _send(self, change: Change) -> Steps[_Outcome]:
+        """Send one change, and retry after transient errors.
 
-        The connection does not retry PATCH requests in general, but this patch is idempotent. False means that an
-        existing object was updated.
+        The connection does not retry PATCH requests in general, but this patch is idempotent.
         """
         arguments = self._arguments
         retry = self._connection.retry_policy.settings
@@ -263,7 +272,7 @@ class Lanes:
                 return _Failure(error, 0, stored=False)
             else:
                 self._patience.saw_response()
-                return is_created
+                return "created" if is_created else "updated"
 
     def end_turn(self, lane: Lane, _result: None, error: BaseException | None) -> int:
         """Count the results of the changes that a lane has just sent, and start sending more changes.
@@ -292,14 +301,16 @@ class Lanes:
         lane.changes = lane.changes[len(done) :]
         lane.outcomes = []
         self._waiting -= len(done)
+        self._stored.count_unchanged([change for change, outcome in done if outcome == "unchanged"])
         for change, outcome in done:
             self._waiting_bytes -= change.size
             if self._last_queued.get(change.body["id"]) is change:
                 del self._last_queued[change.body["id"]]
-            if isinstance(outcome, bool):
-                self.created += outcome
-                self.updated += not outcome
-                self._note_written(change)
+            if not isinstance(outcome, _Failure):
+                self.created += outcome == "created"
+                self.updated += outcome == "updated"
+                if outcome != "unchanged":
+                    self._note_written(change)
                 self._outages = 0
                 continue
             self._fail(change, change.whole_body, outcome)

@@ -50,6 +50,9 @@ class Change(NamedTuple):
     `extra_row` is set for a row of `with_extra_properties`.
     `for_matches` is the argument `changes` of an update by a filter, as the program gave it.
     `embedded` has the properties that each `Embed` of the call reads, by the name of its vector.
+
+    `needs_look_up` is True until the row is compared with its object. With `may_skip`, that takes the equal values out
+    of the patch. `is_unchanged` is True if nothing is left to write.
     """
 
     number: int
@@ -67,6 +70,9 @@ class Change(NamedTuple):
     extra_row: ExtraRow | None = None
     for_matches: object = None
     embedded: Mapping[str, Collection[str]] | None = None
+    needs_look_up: bool = False
+    may_skip: bool = False
+    is_unchanged: bool = False
 
     @property
     def typed(self) -> Model | None:

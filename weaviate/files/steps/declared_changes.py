@@ -43,7 +43,6 @@ class DeclaredChanges:
         own_embeds = job.request.given_vectors.embeds
         self.vectors = [vector for vector in declared.vectors if vector.names.isdisjoint(own_embeds)]
         self._size = min((vector.embed.batch_size for vector in self.vectors), default=1)
-        self._has_failed = False
 
     def hold(self, change: Change) -> bool:
         """Keep a change for `embed`. Return False if it can be sent as it is. A dry run embeds nothing."""
@@ -52,12 +51,11 @@ class DeclaredChanges:
         return bool(self.held)
 
     def is_due(self, *, is_last: bool) -> bool:
-        """Return True if `embed` should run now. A model that has failed is not called again."""
-        return len(self.held) >= (1 if is_last else self._size) and not self._has_failed
+        """Return True if `embed` should run now."""
+        return len(self.held) >= (1 if is_last else self._size)
 
     def embed(self, unfinished: Iterable[Change]) -> Flow[list[Change]]:
         """Release one batch of changes, with their vectors or an `error`. `unfinished` ones may not be stored yet."""
-        self._has_failed = True  # unless the last line is reached
         earlier = list(unfinished)  # before the read, during which some of them may end
         changes: list[Change] = []
         for change in self.held[: self._size]:
@@ -67,14 +65,13 @@ class DeclaredChanges:
         for vector in self.vectors:
             yield from self._embed_vector(vector, changes, outcomes)
         del self.held[: self._size]
-        self._has_failed = False
         return changes
 
     def _open_vectors(self, change: Change) -> list[DeclaredVector]:
         """Return the vectors that a change does not give, although it writes a source or may create the object."""
         given = vectors_of(change.body)
         lacking = [vector for vector in self.vectors if vector.found_in(given) is None]
-        return [vector for vector in lacking if self._job.request.creates or _writes_source(change, vector)]
+        return [vector for vector in lacking if self._job.request.creates or writes_source(change, vector)]
 
     def _outcomes(self, changes: Sequence[Change], earlier: Sequence[Change]) -> Flow[list[_Outcome]]:
         """Merge each change into its object. Only the objects of changes that lack a source are read."""
@@ -138,7 +135,7 @@ class DeclaredChanges:
             if change.error or vector not in self._open_vectors(change):
                 continue
             try:
-                if not (is_new or _writes_source(change, vector)):
+                if not (is_new or writes_source(change, vector)):
                     continue
                 if text := vector.text(values):
                     texts[index] = text
@@ -148,14 +145,16 @@ class DeclaredChanges:
                 changes[index] = change._replace(error=error)
         computed = yield from vector.compute(texts.values())
         for index, text in texts.items():
-            changes[index] = _with_vector(changes[index], vector, computed[text])
+            changes[index] = add_vector(changes[index], vector, computed[text])
 
 
-def _writes_source(change: Change, vector: DeclaredVector) -> bool:
+def writes_source(change: Change, vector: DeclaredVector) -> bool:
+    """Return True if a change has one of the texts of a vector."""
     return not change.body["properties"].keys().isdisjoint(vector.sources)
 
 
-def _with_vector(change: Change, vector: DeclaredVector, numbers: list[float]) -> Change:
+def add_vector(change: Change, vector: DeclaredVector, numbers: list[float]) -> Change:
+    """Return a change with a vector, or with an `error` if that is empty."""
     try:
         creation = change.creation and with_vector(change.creation, vector, numbers)
         return change._replace(body=with_vector(change.body, vector, numbers), creation=creation)

@@ -102,6 +102,7 @@ class ReadPart:
     `new_uuids`: uuids that are known to have no object yet.
     `older`: other uuids under which the class may have the rows, by position, until they are looked up.
     `stored`: the whole objects that the rows replace, by uuid, if they were read for the client's `embed`.
+    `existing`: the uuids of these objects, which stay when the objects are no longer needed.
     `lacks_vectors`: True if these objects were read without their vectors.
     `is_indexed`: True if a check has shown that no index lacks the objects that the rows replace.
     `is_unchanged`: True if all rows equal their stored objects, and need no request.
@@ -116,6 +117,7 @@ class ReadPart:
     new_uuids: Collection[str] = ()
     older: dict[int, list[str]] = field(default_factory=dict[int, list[str]])
     stored: Mapping[str, JsonObject] | None = None
+    existing: Collection[str] | None = None
     lacks_vectors: bool = False
     is_indexed: bool = False
     is_unchanged: bool = False

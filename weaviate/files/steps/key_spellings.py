@@ -252,9 +252,13 @@ class KeySpellings:
         return listed
 
     def _stays_beside(self) -> bool:
-        """Other sources count an unnamed `id` from 1 too, and a sync deletes the older object."""
+        """Other sources count an unnamed `id` from 1 too, and an import's sync replaces the older object.
+
+        The sync of an update would delete that object with the values that the rows lack.
+        """
         request = self._destination.plan.request
-        return bool(request.uuid) and request.creates and request.delete_missing is None
+        replaces = request.delete_missing is not None and request.policy.has_whole_rows
+        return bool(request.uuid) and request.creates and not replaces
 
     def _find_strays(self, rows: Sequence[_Row], older: OlderUuids) -> Flow[list[tuple[str, Any]]]:
         """Return the sampled objects whose keys lead to no stored object. `rows` show how the source spells keys."""

@@ -151,6 +151,42 @@ class RowCounter:
         return remarks
 
 
+class RowEffects:
+    """Counts the objects that an import creates, updates and leaves unchanged, as far as it has looked."""
+
+    def __init__(self) -> None:
+        self._unchanged = 0
+        self._updating = array("Q")  # the numbers of the rows whose objects exist
+        self._has_unseen = False
+
+    def add(self, read: ReadPart) -> None:
+        """Record a chunk of rows that goes to the sink."""
+        if read.is_unchanged:
+            self._unchanged += len(read.entries)
+        elif read.existing is not None:
+            self._updating.extend(compress(read.numbers, (uuid in read.existing for _, uuid, _ in read.entries)))
+        elif not (self._has_unseen or _are_new(read)):
+            self._has_unseen = bool(read.valid_uuids())
+
+    def counts(self, stored: int, failed: Iterable[int], replaced: int) -> tuple[int, int, int] | tuple[None, ...]:
+        """Split the `stored` rows into created, updated and unchanged ones. `failed` has the numbers of failed rows."""
+        if self._has_unseen or (replaced and (self._updating or self._unchanged)):
+            return None, None, None
+        updated = len(set(self._updating).difference(failed))
+        return stored - updated - self._unchanged, updated, self._unchanged
+
+
+def _are_new(read: ReadPart) -> bool:
+    """Return True if rows are known to have no objects, although these were not read."""
+    destination = read.destination
+    plan = destination.plan
+    if plan.request.if_exists == "skip" or destination.was_empty:
+        return True
+    if destination.knows_class and not destination.may_have_objects:
+        return True
+    return not (destination.reader.uuids.has_key or plan.layout.has_instances)
+
+
 class ReplacedRows:
     """Counts the rows that are overwritten by a later row with the same uuid.
 

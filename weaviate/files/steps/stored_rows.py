@@ -58,8 +58,6 @@ _HELD_BYTES = 4 * PART_BYTES
 _PAGES_AT_ONCE = 4
 """This many pages of objects are read or checked side by side on a distant server."""
 
-_IN_A_SYNC = "An update takes no delete_missing, so a sync keeps such a value only if its rows have it"
-
 
 class StoredRows:
     """The stage that holds rows back until their objects were read. It comes before `Embed`, which costs money.
@@ -189,19 +187,24 @@ class StoredRows:
             return ()
         reuses = self._may_reuse(self._held[0].destination)
         lacks_vectors = reuses and may_count_vectors(self._job, self._rows)
-        stored = None
+        found = None
         if reuses or self._doubtful:
-            try:
-                found = yield from self._read(is_last=is_last, is_whole=reuses, with_vectors=not lacks_vectors)
-                yield from self._refuse_harm(found)
-            except WriteRefusedError as refusal:
-                self._refusal = refusal
-                raise
-            stored = found.objects if reuses else None
+            found = yield from self._read_and_judge(is_last=is_last, is_whole=reuses, with_vectors=not lacks_vectors)
+        stored, existing = (found.objects, set(found.objects)) if found and reuses else (None, None)
         checks = not reuses and all(map(self._checks_ahead, self._held))
         is_indexed = checks and (yield from self._ahead.passes(self._held))
-        marked = partial(replace, stored=stored, lacks_vectors=lacks_vectors, is_indexed=is_indexed)
+        marked = partial(replace, stored=stored, existing=existing, lacks_vectors=lacks_vectors, is_indexed=is_indexed)
         return (self._released(marked(it) if it.destination is self._job.main else it) for it in self.take())
+
+    def _read_and_judge(self, *, is_last: bool, is_whole: bool, with_vectors: bool) -> Flow[Found | None]:
+        try:
+            found = yield from self._read(is_last=is_last, is_whole=is_whole, with_vectors=with_vectors)
+            if found:
+                yield from self._refuse_harm(found)
+        except WriteRefusedError as refusal:
+            self._refusal = refusal
+            raise
+        return found
 
     def _refuse_harm(self, found: Found) -> Flow[None]:
         target = self._job.target_of(self._job.main)
@@ -218,11 +221,10 @@ class StoredRows:
         if expiring and not (yield from when_loaded(target.class_name, expiring.has(row.uuid or ""))):
             return
         row.stored = None
+        row.is_of_sync = job.request.delete_missing is not None
         try:
             yield from rules.check(target, row)
         except WriteRefusedError as refusal:
-            if job.request.delete_missing is not None:
-                raise WriteRefusedError(f"{refusal}. {_IN_A_SYNC}") from None
             earlier = self._held[0].numbers[0]
             if not earlier or row.marks == marks.PARTIAL or self._is_rehearsal or job.is_dry:
                 raise
@@ -239,8 +241,11 @@ class StoredRows:
         while self._held:
             yield self._held.popleft()
 
-    def _read(self, *, is_last: bool, is_whole: bool, with_vectors: bool) -> Flow[Found]:
-        """Return the objects of the doubtful rows, with the values that are in doubt, or those of all rows whole."""
+    def _read(self, *, is_last: bool, is_whole: bool, with_vectors: bool) -> Flow[Found | None]:
+        """Return the objects of the doubtful rows, with the values that are in doubt, or those of all rows whole.
+
+        Return None if they can't be read, and the rows may replace them unseen.
+        """
         from weaviate.files.steps.stored_values import Found, StoredValues, read_whole_objects
 
         job = self._job
@@ -265,7 +270,7 @@ class StoredRows:
             if not is_unanswerable(error):
                 raise
             if job.request.if_exists == "replace" or not rows:
-                return Found({}, set())
+                return None
             raise unreadable(main.class_name, str(error)) from error
 
     def _properties_in_doubt(self) -> set[str]:

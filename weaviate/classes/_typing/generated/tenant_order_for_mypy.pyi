@@ -113,12 +113,15 @@ class Batch(crud_batch.Batch[Usable_contra]):
         self: Batch[NeedsNoTenant], class_name: str | type[A], changes: AnyDict | A | Objects, *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] | Sequence[str | Selectable[A]] = None, tenant: str | None,
+        delete_missing: Where | AnyDict | Condition[A] | Literal['all'] | None = None,
         **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
     def update_objects(
         self: Batch[NeedsNoTenant], class_name: str | type[A], changes: Objects, *,
-        uuid: UuidSource | Selectable[A] | Sequence[str | Selectable[A]] = None, **options: Unpack[_UpdateOptions],
+        uuid: UuidSource | Selectable[A] | Sequence[str | Selectable[A]] = None,
+        delete_missing: Where | AnyDict | Condition[A] | Literal['all'] | None = None,
+        **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
     def update_objects(
@@ -126,7 +129,9 @@ class Batch(crud_batch.Batch[Usable_contra]):
         where: Where | AnyDict | Condition[Untenanted] | None = None, exact: bool | None = None,
         all_objects: bool = False,
         uuid: UuidSource | Selectable[Untenanted] | Sequence[str | Selectable[Untenanted]] = None,
-        tenant: str | None = None, **options: Unpack[_UpdateOptions],
+        tenant: str | None = None,
+        delete_missing: Where | AnyDict | Condition[Untenanted] | Literal['all'] | None = None,
+        **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
     def update_objects(
@@ -134,7 +139,9 @@ class Batch(crud_batch.Batch[Usable_contra]):
         where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] | Sequence[str | Selectable[A]] = None, vector: VectorSource = None,
         upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
+        progress: bool | None = None, raise_on_error: bool | None = None,
+        delete_missing: Where | AnyDict | Condition[A] | Literal['all'] | None = None,
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     def delete_objects(
@@ -451,12 +458,15 @@ class AsyncBatch(batch.AsyncBatch[Usable_contra]):
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[A], changes: AnyDict | A | AsyncObjects, *,
         where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] | Sequence[str | Selectable[A]] = None, tenant: str | None,
+        delete_missing: Where | AnyDict | Condition[A] | Literal['all'] | None = None,
         **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
         self: AsyncBatch[NeedsNoTenant], class_name: str | type[A], changes: AsyncObjects, *,
-        uuid: UuidSource | Selectable[A] | Sequence[str | Selectable[A]] = None, **options: Unpack[_UpdateOptions],
+        uuid: UuidSource | Selectable[A] | Sequence[str | Selectable[A]] = None,
+        delete_missing: Where | AnyDict | Condition[A] | Literal['all'] | None = None,
+        **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
@@ -464,7 +474,9 @@ class AsyncBatch(batch.AsyncBatch[Usable_contra]):
         changes: AnyDict | Untenanted | AsyncObjects, *, where: Where | AnyDict | Condition[Untenanted] | None = None,
         exact: bool | None = None, all_objects: bool = False,
         uuid: UuidSource | Selectable[Untenanted] | Sequence[str | Selectable[Untenanted]] = None,
-        tenant: str | None = None, **options: Unpack[_UpdateOptions],
+        tenant: str | None = None,
+        delete_missing: Where | AnyDict | Condition[Untenanted] | Literal['all'] | None = None,
+        **options: Unpack[_UpdateOptions],
     ) -> UpdateResult: ...
     @overload
     async def update_objects(
@@ -472,7 +484,9 @@ class AsyncBatch(batch.AsyncBatch[Usable_contra]):
         where: Where | AnyDict | Condition[A] | None = None, exact: bool | None = None, all_objects: bool = False,
         uuid: UuidSource | Selectable[A] | Sequence[str | Selectable[A]] = None, vector: VectorSource = None,
         upsert: bool = False, tenant: str | None = None, dry_run: bool = False, parallel: int = 8,
-        progress: bool | None = None, raise_on_error: bool | None = None, **options: Unpack[ClosedFileOptions],
+        progress: bool | None = None, raise_on_error: bool | None = None,
+        delete_missing: Where | AnyDict | Condition[A] | Literal['all'] | None = None,
+        **options: Unpack[ClosedFileOptions],
     ) -> UpdateResult: ...
     @overload
     async def delete_objects(

@@ -1,0 +1,44 @@
+"""Words the messages of the client for a command: with its options, in place of the arguments of the Python API."""
+
+from __future__ import annotations
+
+import re
+from ast import literal_eval
+
+from weaviate.types import is_list
+
+_PHRASES = (
+    (r'client\.with_options\(accept=\["([a-z-]+)"\]\)(?:, or --accept \S+ in a command)?', r"--accept \1"),
+    (r"batch\.update_objects\([^)]*\) \((--[^)]*)\)", r"\1"),
+    (r': with_tenant\("name"\) in a query, tenant="name" in other calls', " with --tenant"),
+    (r"\bexact=True(?![,)])", "--exact"),
+    (r"\bdelete_missing\b", "--delete-missing"),
+)
+
+_OPTIONS = "columns|date_format|date_order|decimal|if_exists|null|quoting|rename|skip_lines|uuid"
+_VALUE = r"""\{[^}]*\}|\[[^\]]*\]|"[^"]*"|'[^']*'|\d+|True|False"""
+_ARGUMENT = re.compile(rf"(?<= )({_OPTIONS})=({_VALUE}|(?=[ ,.]|$))(?: \(--[^)]*\))?")
+"""An argument, which may lack its value. A message for both kinds of users has the option in parentheses after it."""
+
+
+def for_shell(message: str) -> str:
+    """Return a message with options in place of arguments. Calls that no command can make stay as they are.
+
+    >>> for_shell('pass if_exists="replace" (--if-exists replace), or uuid=["doc", "position"]')
+    'pass --if-exists replace, or --uuid doc --uuid position'
+    """
+    for pattern, replacement in _PHRASES:
+        message = re.sub(pattern, replacement, message)
+    return _ARGUMENT.sub(_option, message)
+
+
+def _option(argument: re.Match[str]) -> str:
+    from weaviate.files.import_report import Note  # every command loads this module, but no import code
+
+    name = argument[1]
+    try:
+        value: object = literal_eval(argument[2] or "True")
+    except SyntaxError, ValueError:  # it comes from the user's data
+        return argument[0]
+    values = value if name == "uuid" and is_list(value) else [value]
+    return " ".join(Note("", name, each).for_shell().removeprefix(": ") for each in values)
