@@ -86,7 +86,7 @@ def find_stored_fields(columns: Mapping[str, str], class_name: ClassName) -> Flo
 
 
 def _is_appended(name: str, class_name: Any, found: ClassLookUp) -> bool:
-    """Return True for a cross-reference that `pop_references` leaves in the patch. Each update would add it again."""
+    """Return True for a cross-reference that an update does not replace. Each update would add it again."""
     if not _is_declared(name, class_name):
         return name in reference_targets(found.definition or {})
     from weaviate.classes.record import properties_of

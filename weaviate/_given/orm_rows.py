@@ -80,12 +80,13 @@ def _load(item: object, column: str) -> None:
 
 
 def omitted_columns(item: object, class_name: object) -> dict[str, set[str]]:
-    """Load a row that a commit has expired. Return the columns that its dump will still lack, as `Write.unloaded`.
+    """Load a row that a commit has expired. Return the columns that its dump will still lack, as `Traits.unloaded`.
 
     Call this before the dump. A computed field can load a column after pydantic has left that column out.
     """
     reload_expired(item)
-    return {name: _stored_names(item, name, class_name) for name in unloaded_columns(item)}
+    owner = type(item).__name__
+    return {f"{owner}.{name}": _stored_names(item, name, class_name) for name in unloaded_columns(item)}
 
 
 def _stored_names(item: Any, column: str, class_name: Any) -> set[str]:

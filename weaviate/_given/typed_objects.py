@@ -12,12 +12,18 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from weaviate.classes.record import Model
-    from weaviate.types import AnyDict, ClassName, VectorInput
+    from weaviate.types import AnyDict, ClassName, JsonObject, VectorInput
 
 
 def typed_object(value: object) -> Model | None:
     """Return `value` if it is an object of a typed class, and None otherwise."""
     return cast("Model", value) if isinstance(value, TypedClass) else None
+
+
+def model_of(data_object: object, class_name: object) -> type[Model] | None:
+    """Return the typed class of a call, or None."""
+    kind = type(data_object) if isinstance(data_object, TypedClass) else class_name
+    return cast("type[Model]", kind) if isinstance(kind, type) and issubclass(kind, TypedClass) else None
 
 
 def class_and_properties(
@@ -33,6 +39,14 @@ def class_and_properties(
     from weaviate.classes.record import payload_of
 
     return class_of_typed(data_object, class_name, tenant), payload_of(data_object)
+
+
+def whole_values(typed: Model) -> JsonObject:
+    """Return the properties that replace a stored object. Raises `ValueError` if the object has only some of them."""
+    from weaviate.classes.record import payload_of, require_complete
+
+    require_complete(typed)
+    return payload_of(typed)
 
 
 def class_after_object(class_name: Any) -> str:

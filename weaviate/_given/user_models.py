@@ -8,14 +8,13 @@ from decimal import Decimal
 from numbers import Number
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate._core.arguments import class_name_of
-from weaviate._core.objects import Base64, ExtraRow
+from weaviate._core.objects import Base64
 from weaviate._given.changed_defaults import changed_in_place
 from weaviate._given.orm_rows import is_table_model, log_unwritten, reload_expired
 from weaviate.types import TypedClass, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping
+    from collections.abc import Collection, Iterable
 
     from weaviate._given.row_names import RowNames
     from weaviate.connect.base_connection import BaseConnection
@@ -27,31 +26,15 @@ def is_pydantic(value: object) -> bool:
     return type(value) is not dict and hasattr(type(value), "model_dump")
 
 
-def plain_object(
-    data_object: object,
-    class_name: ClassName | None,
-    uuid: UUID | None,
-    *,
-    only_given: bool = False,
-    computed: Collection[str] = (),
-) -> tuple[Any, UUID | None]:
-    """Return the data to write and its uuid. A pydantic model becomes a dict, and other objects are unchanged.
-
-    The argument `uuid` takes precedence over the object's own uuid. `model_properties` describes the keywords.
-    """
-    if type(data_object) is ExtraRow:
-        data_object.check_class(None if class_name is None else class_name_of(class_name))
-    if not is_pydantic(data_object):
-        if uuid is None:
-            return data_object, own_uuid(data_object)
-        return data_object, uuid
+def properties_and_uuid(
+    item: object, class_name: ClassName | None, *, only_given: bool = False, computed: Collection[str] = ()
+) -> tuple[JsonObject, UUID | None]:
+    """Split a pydantic model into its properties and its own uuid. `model_properties` describes the keywords."""
     is_typed = isinstance(class_name, type)
-    properties = model_properties(data_object, class_name, only_given=only_given, computed=computed, has_ints=is_typed)
-    own = properties.pop("id", None)
-    if own is None and has_uuid_field(properties, class_name):
-        own = properties.pop("uuid")
-    if uuid is None:
-        return properties, own
+    properties = model_properties(item, class_name, only_given=only_given, computed=computed, has_ints=is_typed)
+    uuid = properties.pop("id", None)
+    if uuid is None and has_uuid_field(properties, class_name):
+        uuid = properties.pop("uuid")
     return properties, uuid
 
 
@@ -64,17 +47,6 @@ def has_uuid_field(values: JsonObject, class_name: ClassName | None) -> bool:
     return find_property(cast("Any", class_name), "uuid") is None
 
 
-def own_uuid(data_object: object) -> str | None:
-    """Return the uuid of an `ExtraRow`, or that of a typed object if it was given, as in `Ticket(uuid=...)`."""
-    if type(data_object) is ExtraRow:
-        return data_object.uuid
-    if type(data_object) is dict or not isinstance(data_object, TypedClass):
-        return None
-    from weaviate.classes.record import given_uuid
-
-    return given_uuid(cast("Any", data_object))
-
-
 def row_names(class_name: object, connection: BaseConnection) -> RowNames | None:
     """Return the `RowNames` that converts and checks dict keys for a typed class, or None for a plain class name."""
     if not (isinstance(class_name, type) and issubclass(class_name, TypedClass)):
@@ -82,53 +54,6 @@ def row_names(class_name: object, connection: BaseConnection) -> RowNames | None
     from weaviate._given.row_names import RowNames
 
     return RowNames(class_name, connection)
-
-
-def check_typed_arguments(class_name: object, *arguments: object) -> None:
-    """Raise `ValueError` if a typed class gets a filter or a property of another one. A plain name may be an alias."""
-    if isinstance(class_name, type) and issubclass(class_name, TypedClass):
-        from weaviate.classes.typed_conditions import check_own_properties
-
-        check_own_properties(cast("Any", class_name), arguments)
-
-
-def has_required(class_name: object) -> bool:
-    """Return True for a typed class that has required properties, also inside its nested objects."""
-    return bool(getattr(class_name, "_checked", None))
-
-
-def check_required(
-    properties: Mapping[str, Any], data_object: object, class_name: object, *, is_update: bool = False
-) -> None:
-    """Raise `ValueError` if the `properties` of a write leave a required property without a value.
-
-    The typed class is that of `data_object`, or else `class_name`. Without a typed class, nothing is required.
-    """
-    model: Any = type(data_object) if isinstance(data_object, TypedClass) else class_name
-    if has_required(model):
-        from weaviate.classes.required import check_values
-
-        check_values(model._checked, properties, is_update=is_update)
-
-
-def pop_references(properties: JsonObject, data_object: object, class_name: Any) -> dict[str, list[JsonObject]]:
-    """Remove the references from the `properties` of an update, and return them so that they can be replaced.
-
-    The server would append references that stay in a patch. References to several classes are not removed: a result of
-    `into` has only the targets of the classes that its model names, so replacing would lose the other targets. The
-    result is empty unless `data_object` is a pydantic model or an `ExtraRow`, and `class_name` is a typed class.
-    """
-    is_extra_row = type(data_object) is ExtraRow
-    if not (isinstance(class_name, type) and (is_extra_row or is_pydantic(data_object))):
-        return {}
-    from weaviate.classes.record import properties_of
-
-    known = properties_of(cast("Any", class_name)).items()
-    if is_extra_row:  # it has the targets of all classes
-        names = [name for name, item in known if item.is_reference]
-    else:
-        names = [name for name, item in known if len(getattr(item, "targets", ())) == 1]
-    return {name: properties.pop(name) for name in names if properties.get(name) is not None}
 
 
 def model_properties(

@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import get_vector
 from weaviate._write import marks, rules
-from weaviate._write.write import Target, Write
+from weaviate._write.write import Target, Traits, Write
 from weaviate.exceptions import WriteRefusedError
 from weaviate.types import is_mapping
 
@@ -77,7 +77,8 @@ def check_or_hold(target: TargetInCall, write: Write) -> Flow[HeldWrite | None]:
         return HeldWrite(target.class_name, target.model, target.tenant, write, refusal=str(error))
     except Postponed:
         values = marks.plain(write.values)
-        kept = replace(write, values=values, vector=_copied(write.vector), given=copy(write.given))
+        traits = write.traits._replace(typed=copy(write.traits.typed))
+        kept = replace(write, values=values, vector=_copied(write.vector), traits=traits)
         return HeldWrite(target.class_name, target.model, target.tenant, kept)
     return None
 
@@ -93,7 +94,7 @@ def hold_for_embed(
     """Hold a write that has passed the rules, unless its class is known to have no declared vector."""
     if connection.embeds is None or not connection.embeds.may_declare(connection, name, model):
         return None
-    write = Write(None, marks.plain(values), _copied(vector), None, 0)
+    write = Write(None, marks.plain(values), _copied(vector), Traits(), 0)
     return HeldWrite(name, model, tenant, write, has_passed_rules=True)
 
 

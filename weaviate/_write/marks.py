@@ -20,7 +20,6 @@ from weaviate.types import is_list_or_tuple, is_mapping, is_object
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
-    from weaviate._core.objects import ExtraRow
 
 ALWAYS = 1 << 0
 TYPED = 1 << 1  # the call has a typed class or a typed object
@@ -165,10 +164,10 @@ def _has_respelled_text(value: Any) -> bool:
     return is_object(value) and any(map(_has_respelled_text, value.values()))
 
 
-def marks_of_extra_row(row: ExtraRow) -> int:
+def marks_of_extra_values(values: Mapping[str, Any]) -> int:
     """Return the mark of the values that `with_extra_properties` has added to a row."""
     try:
-        return OPEN_TEXT if _has_respelled_text([row.get(name) for name in row.extra_names]) else 0
+        return OPEN_TEXT if _has_respelled_text([*values.values()]) else 0
     except RecursionError:  # sending the write reports a value that contains itself
         return 0
 

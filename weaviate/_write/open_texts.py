@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import base_type_of, is_generated_description, properties_by_name, with_skipped_dates
 from weaviate._write import marks
@@ -22,7 +22,6 @@ from weaviate.types import is_list_or_tuple, is_mapping
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
-    from weaviate._core.objects import ExtraRow
     from weaviate._write.write import Target, Write
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
@@ -85,8 +84,8 @@ def _missing(wanted: list[JsonObject], definition: JsonObject) -> list[JsonObjec
 
 
 def _keep_open_texts(target: Target, write: Write) -> Flow[None]:
-    row = cast("ExtraRow", write.given)  # `write.values` may have a `UUID` as a text by now
-    wanted = _text_properties([{name: value for name, value in row.items() if name in row.extra_names}])
+    given = {**(write.traits.extra_values or {})}  # `write.values` may have a `UUID` as a text by now
+    wanted = _text_properties([given])
     if not wanted:
         return
     found = yield from target.look_up()

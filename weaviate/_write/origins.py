@@ -23,7 +23,7 @@ from weaviate._server.catalog import Catalog
 from weaviate._write import marks
 from weaviate._write.write import PATCHES, UNREADABLE, WHOLE, Rule, declared, way_to_accept
 from weaviate.exceptions import WriteRefusedError
-from weaviate.types import TypedClass, is_list, is_list_or_tuple, is_mapping, is_object
+from weaviate.types import is_list, is_list_or_tuple, is_object
 
 if TYPE_CHECKING:
     from weaviate._server.declared_vectors import Declarations
@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 
 def _typed(write: Write) -> Model:
     """Return the typed object of a write that has the mark `READ`."""
-    return cast("Model", write.given)
+    return cast("Model", write.traits.typed)
 
 
 def is_written_back(target: Target, write: Write) -> bool:
@@ -124,10 +124,10 @@ def _refuse_unread_values(target: Target, write: Write) -> Flow[None]:
 def _refuse_unloaded_columns(target: Target, write: Write) -> Flow[None]:
     """Programs defer a column to keep it out of a write. That is harmless unless the stored object has its value."""
     erased = section((yield from target.stored(write)), "properties").keys() - write.values.keys()
-    for column, names in (write.unloaded or {}).items():
+    for column, names in (write.traits.unloaded or {}).items():
         if not erased.isdisjoint(names):
             raise WriteRefusedError(
-                f"{type(write.given).__name__}.{column} is not loaded, so this write would erase its stored value. "
+                f"{column} is not loaded, so this write would erase its stored value. "
                 "Load that column, or use batch.update_objects"
             )
 
@@ -142,7 +142,7 @@ def _keep_own_vectors(target: Target, write: Write) -> Flow[None]:
     from weaviate.classes.record_writes import read_vectors
 
     is_read = bool(write.marks & marks.READ)
-    may_be_read = target.kind == "replace" and not isinstance(write.given, TypedClass)  # a dict, or a result of `into`
+    may_be_read = target.kind == "replace" and write.traits.typed is None  # a dict, or a result of `into`
     if target.gets_vectors_later or not (is_read or may_be_read) or _is_as_in_v3(target):
         return
     if not (is_read or (yield from target.definition())):  # only the class tells which vectors are the user's own
@@ -242,7 +242,7 @@ def _changes_text(write: Write, stored: JsonObject | None, definition: JsonObjec
         if not old or name not in properties or base_type_of(properties[name]) not in {"blob", "string", "text"}:
             continue
         new = given.get(name)
-        if new is None and not is_mapping(write.given):  # a model may have been read with only some properties
+        if new is None and not write.traits.is_whole:
             continue
         if (list(new) if is_list_or_tuple(new) else new) != old:
             return True

@@ -7,19 +7,17 @@ values or add vectors. The rules that change the schema come last, so that a ref
 from __future__ import annotations
 
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import check_type
-from weaviate._core.objects import ExtraRow
 from weaviate._server.catalog import ClassLookUp
 from weaviate._write import classes, exported_vectors, imported_rows, names, open_texts, origins, values, vectors
-from weaviate._write.marks import ALWAYS, PARTIAL, READ, TYPED, marks_of, marks_of_extra_row
-from weaviate._write.write import Target, Write, way_to_accept
+from weaviate._write.marks import ALWAYS, TYPED, marks_of
+from weaviate._write.write import Target, Traits, Write, way_to_accept
 from weaviate.exceptions import WriteRefusedError
-from weaviate.types import TypedClass
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping
+    from collections.abc import Iterable, Mapping
 
     from weaviate._core.objects import ObjectContent
     from weaviate._write.write import Kind, Rule
@@ -105,39 +103,21 @@ def _rules_for(kind: Kind, marks: int) -> list[Rule]:
     return [rule for rule in RULES if rule.triggers & marks and kind in rule.kinds]
 
 
-def marks_of_write(
-    model: object, properties: Any, vector: Any, given: object, unloaded: Mapping[str, Collection[str]] | None
-) -> int:
+def marks_of_write(model: object, properties: Any, vector: Any, traits: Traits) -> int:
     """Return all marks of a write. For the arguments, see `marked`."""
     if not hasattr(properties, "values"):  # sending it raises the error
         return 0
-    marks = marks_of(properties, vector) | ALWAYS
-    if model is not None:
-        marks |= TYPED
-        if isinstance(given, TypedClass) and cast("Any", given)._origin.was_read:
-            marks |= READ
-    if type(given) is ExtraRow:
-        marks |= marks_of_extra_row(given)
-    if unloaded:
-        marks |= PARTIAL
-    return marks
+    marks = marks_of(properties, vector) | traits.marks | ALWAYS
+    return marks if model is None else marks | TYPED
 
 
-def marked(
-    kind: Kind,
-    model: object,
-    uuid: str | None,
-    properties: Any,
-    vector: Any,
-    given: object,
-    unloaded: Mapping[str, Collection[str]] | None = None,
-) -> Write | None:
+def marked(kind: Kind, model: object, uuid: str | None, properties: Any, vector: Any, traits: Traits) -> Write | None:
     """Return the write if a rule may apply to it, and otherwise None. No request is sent.
 
     `model` is the typed class of the call, if it has one. For the other arguments, see `Write`.
     """
-    marks = marks_of_write(model, properties, vector, given, unloaded)
-    return Write(uuid, properties, vector, given, marks, unloaded=unloaded) if marks & triggers_of(kind) else None
+    marks = marks_of_write(model, properties, vector, traits)
+    return Write(uuid, properties, vector, traits, marks) if marks & triggers_of(kind) else None
 
 
 def check(target: Target, write: Write) -> Flow[None]:
@@ -162,7 +142,7 @@ def refused_copies(target: Target, contents: Mapping[str, ObjectContent]) -> Flo
     """Run the rules on the objects of a copy. Return the reason for each uuid that they refuse. They correct none."""
     refused: dict[str, str] = {}
     for uuid, content in contents.items():
-        if write := marked("copy", None, uuid, content.properties, None, None):
+        if write := marked("copy", None, uuid, content.properties, None, Traits()):
             try:
                 yield from check(target, write)
             except WriteRefusedError as error:

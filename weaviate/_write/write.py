@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import lru_cache, partial
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, cast
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import (
@@ -23,7 +23,6 @@ from weaviate._server.objects import Pager, get_object
 from weaviate._server.shard_check import ShardCheck
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.search.refused_reads import read_with_fallback
-from weaviate.types import TypedClass
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Mapping
@@ -56,27 +55,40 @@ def way_to_accept(name: str) -> str:
     return f'client.with_options(accept=["{name}"])'
 
 
+class Traits(NamedTuple):
+    """What the rules know about an object besides its values. `_given/object_kinds.py` finds it out."""
+
+    marks: int = 0
+    """The marks that the values don't show."""
+    typed: Model | None = None
+    """The object if it is of a typed class, which remembers what was read and changed."""
+    is_whole: bool = False
+    """True if the object lacks a property only on purpose, as a dict does. A model may have been read with a few."""
+    extra_values: Mapping[str, Any] | None = None
+    """The values that `with_extra_properties` has added, as they were given."""
+    unloaded: Mapping[str, Collection[str]] | None = None
+    """The columns that SQLAlchemy has not loaded, such as "Book.text", each with the properties that can hold it."""
+
+
 @dataclass(slots=True)
 class Write:
     """One object, before it is encoded.
 
     `values` and `vector` may be the user's own objects, so a rule replaces them, and never changes them in place.
-    `given` is the user's typed object, model or dict. `vector` has the form of the argument of that name.
+    `vector` has the form of the argument of that name.
     """
 
     uuid: str | None
     values: JsonObject
     vector: Any
-    given: object
+    traits: Traits
     marks: int
     as_batch: bool = False
     """True if a replacement must be sent as a batch of one."""
     stored: list[JsonObject | None] | None = None
     """None until the stored object is read. Then its only item is the result of `Target.stored`."""
-    unloaded: Mapping[str, Collection[str]] | None = None
-    """The columns that SQLAlchemy has not loaded for `given`, each with the properties that can hold it."""
     original: str | None = None
-    """For a write without a uuid, that of the object which `given` was read from. `Target.stored` then reads it."""
+    """For a write without a uuid, that of the object which it was read from. `Target.stored` then reads it."""
 
     @property
     def uuid_to_read(self) -> str | None:
@@ -244,12 +256,6 @@ class Target:
                 raise
             catalog.keep(key, value=True)
             return UNREADABLE
-
-
-def model_of(data_object: object, class_name: object) -> type[Model] | None:
-    """Return the typed class of a call, or None."""
-    kind = type(data_object) if isinstance(data_object, TypedClass) else class_name
-    return cast("type[Model]", kind) if isinstance(kind, type) and issubclass(kind, TypedClass) else None
 
 
 @lru_cache(maxsize=1000)

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.uuids import is_uuid, read_uuid
 from weaviate._server.catalog import FIRST_WITH_ALIASES, Catalog
+from weaviate.connect.flow import Call
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.types import TypedClass
 
@@ -20,7 +21,7 @@ if TYPE_CHECKING:
 
     from weaviate.classes.record import Model
     from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
+    from weaviate.connect.flow import Flow, Steps
 
 # Blocks and engines are `Any` here, because they belong to `batch/`, the layer above.
 
@@ -58,6 +59,13 @@ def engine_holding(connection: BaseConnection, target: object, tenant: str | Non
         if (uuid := uuid_in(target)) and engine.queue.has_write_to(uuid, tenant):
             return engine
     return None
+
+
+def send_queued(connection: BaseConnection, target: object, tenant: str | None) -> Steps[None]:
+    """Send the caller's batch if it still has a write to `target`, which would otherwise undo the call."""
+    if engine := engine_holding(connection, target, tenant):
+        engine.start()
+        yield Call(engine.flush)  # a coroutine function in an asyncio client
 
 
 def engines_holding_class(

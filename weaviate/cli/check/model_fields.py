@@ -16,7 +16,7 @@ from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import ABOUT, omit, properties_by_name
 from weaviate._core.hints import did_you_mean
 from weaviate._given.row_names import names_in_python, unknown_fields
-from weaviate._given.user_models import model_properties, plain_object
+from weaviate._given.user_models import model_properties, properties_and_uuid
 from weaviate.classes.record import find_property, properties_of
 from weaviate.classes.result_classes import source_by_name
 from weaviate.classes.result_fields import Field
@@ -288,7 +288,7 @@ class ModelCheck:
         elif isinstance(given, Many):
             row = model_properties(self._stand_in(model, kind), kind)
         else:
-            row, _ = plain_object(self._stand_in(model, kind), kind, None)
+            row, _ = properties_and_uuid(self._stand_in(model, kind), kind)
         for path, problem in self._unknown(row, kind, scope, call):
             owner, item = self._field_at(model, kind, path)
             place = f"{owner.name}.{item.name} ({item.place})" if item else owner.name

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import batched, count_text
 from weaviate._core.uuids import CONTENT, PackedUuids
-from weaviate._given.user_models import check_typed_arguments
+from weaviate._given.typed_checks import check_typed_arguments
 from weaviate._server.catalog import look_up_class
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._server.patience import Patience

@@ -9,9 +9,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import omit, section
 from weaviate._core.objects import vector_argument, vectors_of
+from weaviate._given.object_kinds import traits_of
+from weaviate._given.typed_objects import model_of
 from weaviate._server.catalog import ClassNotLoadedError
 from weaviate._server.error_texts import EXISTS, is_tenant_missing
-from weaviate._write.write import Kind, Target, model_of
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.operations import Operation, expect
@@ -30,6 +31,7 @@ if TYPE_CHECKING:
 
     from weaviate._core.objects import ExtraRow
     from weaviate._given.typed_objects import Sent
+    from weaviate._write.write import Kind, Target
     from weaviate.classes.record import Model
     from weaviate.classes.record_writes import Patch
     from weaviate.connect.flow import Flow
@@ -202,7 +204,7 @@ class Patches:
         is_dry = self.target.is_dry or "id" not in body
         tenant = body.get("tenant")
         target = replace(self.target, kind=kind, model=model, tenant=tenant, is_dry=is_dry, embedded=change.embedded)
-        body, _ = yield from objects.checked_body(target, body, vector_argument(vectors_of(body)), given)
+        body, _ = yield from objects.checked_body(target, body, vector_argument(vectors_of(body)), traits_of(given))
         return body
 
     def check_for_matches(self, change: Change) -> Flow[None]:

@@ -13,7 +13,8 @@ from weaviate._core.arguments import batched, beacon_of, target_of
 from weaviate._core.error_causes import Cause, cause_of
 from weaviate._core.hints import describe_vectors, is_about_vector_names, with_advice
 from weaviate._core.objects import links_of
-from weaviate._given.vector_shapes import check_vector_shapes
+from weaviate._given.typed_checks import check_declared
+from weaviate._given.typed_objects import model_of
 from weaviate.batch.item_encoding import beacon_uuids, encode_object, encode_reference
 from weaviate.batch.payloads import item_of
 from weaviate.batch.results import FailedItem
@@ -154,8 +155,8 @@ class RowQueue:
                     raise values
                 if later:
                     links_of(values, later)  # raises for an invalid reference
-                if may_be_typed:
-                    check_vector_shapes(vector, items[position] if items else None, given_class)
+                if may_be_typed and vector is not None:
+                    check_declared(model_of(items[position] if items else None, given_class), vector=vector)
                 payload, form = encode_object(values, name, uuid, vector, tenant, "properties", as_message=as_message)
             except (*ROW_ERRORS, InterruptedError) as error:
                 self._queue(writes, encoded)

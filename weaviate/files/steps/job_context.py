@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.uuids import CONTENT
+from weaviate._given.typed_objects import model_of
+from weaviate._given.user_models import row_names
 from weaviate._server.catalog import ClassLookUp, ClassReads
-from weaviate._write.write import Target, model_of
-from weaviate.data.user_models import row_names
+from weaviate._write.write import Target
 from weaviate.files.options.import_request import ImportRequest
 from weaviate.files.plan.plan_maker import PlanMaker
 from weaviate.files.steps.destination import Destination, ReadPart

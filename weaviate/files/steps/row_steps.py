@@ -6,23 +6,24 @@ from collections import deque
 from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.terminal import progress_bar
+from weaviate._given.object_kinds import traits_of
+from weaviate._given.typed_objects import model_of
 from weaviate._write import rules
 from weaviate._write.marks import READ, marks_of_many
-from weaviate._write.write import Target, Write, model_of
 from weaviate.data.queued_writes import uuid_in
 from weaviate.files.import_report import ROW_ERRORS
 from weaviate.files.rows import Part, detached
 from weaviate.files.steps.destination import Destination, ReadPart
 from weaviate.files.steps.embedding_queue import EmbeddingQueue
 from weaviate.files.steps.job_context import Step
-from weaviate.types import TypedClass
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 
+    from weaviate._write.write import Target, Write
     from weaviate.connect.flow import Flow
     from weaviate.files.plan.row_reader import Entry, RowReader
     from weaviate.files.steps.job_context import JobContext
@@ -187,10 +188,9 @@ def _marked_rows(read: ReadPart) -> Iterator[tuple[int, Write]]:
         return
     for position, (values, uuid, vector) in enumerate(read.entries):
         if values.__class__ is dict:
-            item: Any = items[position] if items else None
-            was_read = isinstance(item, TypedClass) and cast("Any", item)._origin.was_read
-            model = model_of(item, None) if was_read else None  # the planner creates what a new object needs
-            if write := rules.marked("import", model, uuid, values, vector, item):
+            traits = traits_of(items[position] if items else None)
+            model = model_of(traits.typed, None) if traits.marks & READ else None  # the planner serves new objects
+            if write := rules.marked("import", model, uuid, values, vector, traits):
                 yield position, write
 
 

@@ -11,7 +11,7 @@ from weaviate._core.objects import vectors_of
 from weaviate._core.uuids import is_uuid
 from weaviate._write import marks, rules
 from weaviate._write.exported_vectors import repeated_vectors
-from weaviate._write.write import PATCHES, Write
+from weaviate._write.write import PATCHES, Traits, Write
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.files.import_report import ROW_ERRORS, Note
 from weaviate.files.steps.job_context import Step
@@ -99,7 +99,7 @@ class TwinVectors(Step):
         """Let the rules correct the vector of one row."""
         values, uuid, vector = read.entries[position]
         removed = dict.fromkeys(read.removed_properties(position) if target.kind in PATCHES else ())
-        write = Write(uuid, removed | values, vector, None, marks.VECTOR_COLUMN, stored=[stored])
+        write = Write(uuid, removed | values, vector, Traits(), marks.VECTOR_COLUMN, stored=[stored])
         if not (self._is_export or repeated_vectors(write, stored)):
             self._different += bool(vectors_of(stored))
             return

@@ -16,6 +16,7 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.arguments import get_valid_uuid
 from weaviate._core.definitions import (
     ABOUT,
     UNNAMED,
@@ -31,9 +32,9 @@ from weaviate._core.objects import EXTRA_KEYS_ADVICE, ColumnVector, ExtraRow, ve
 from weaviate._core.server_faults import harmed_by_blank_texts
 from weaviate._given.computed_fields import computed_columns, takes_computed
 from weaviate._given.object_tenants import check_tenant, tenant_of
-from weaviate._given.typed_objects import Sent
-from weaviate._given.user_models import check_required, is_pydantic, model_properties
-from weaviate._given.vector_shapes import check_vector_shapes
+from weaviate._given.typed_checks import check_declared
+from weaviate._given.typed_objects import Sent, model_of, whole_values
+from weaviate._given.user_models import is_pydantic, model_properties
 from weaviate._server.catalog import ClassLookUp
 from weaviate._server.embed import single_embeds, text_name, text_names
 from weaviate.data import objects
@@ -118,18 +119,20 @@ class Changes:
         tenant = check_tenant(item, tenant) if self._tenant is None else tenant
         if isinstance(values, Exception):
             raise values
-        check_vector_shapes(vector, item, request.given_class)
+        model = model_of(item, request.given_class)
+        check_declared(model, vector=vector)
         if sent := Sent.of(item):
             if request.given_vectors.embeds and (read.part.sent_at(position) or sent).revision != sent.revision:
                 raise ValueError("the object was changed while it waited for its vector: update it again")
             return self._of_typed(number, sent, uuid, vector, tenant)
         values = detached(values)
         references = {name: _beacons(name, it) for name, it in values.items() if self._is_reference(read, name, it)}
+        uuid = get_valid_uuid(uuid)
         creation = objects.object_body(values | references, request.class_name, uuid, _plain_vector(vector), tenant)
         properties, vectors = self._patch_values(read, position, item, creation)
         extra_names = list(section(read.part.rows[position], EXTRA_COLUMN))
         self._check_names(omit(properties, *extra_names), is_closed=self._main.plan.is_closed)
-        check_required(properties, item, request.given_class, is_update=True)
+        check_declared(model, properties, is_update=True)
         if self._main.plan.is_closed and request.creates and not request.is_strict:  # a new object gets defaults too
             self._check_names(omit(creation["properties"], *extra_names), is_closed=False)
         if self._definition is not None and "vector" in properties.keys() - self._known.keys():
@@ -158,7 +161,7 @@ class Changes:
             number, self._without_null_texts(body), patch.references, sent, own_uuids=own_uuids, patch=patch
         )
         self._check_names(change.whole_body["properties"], is_closed=request.is_strict)
-        check_required(body["properties"], typed, request.given_class, is_update=True)
+        check_declared(type(typed), body["properties"], is_update=True)
         return change
 
     def _own_uuid(self, item: Any) -> str:
@@ -271,7 +274,7 @@ class Changes:
     def creation(self, change: Change) -> JsonObject:
         """Return the body that an upsert sends if the object is missing. Unlike the patch, it may have defaults."""
         body = self._without_null_texts(_creation_body(change, self._definition or {}, self.vectors))
-        check_required(body["properties"], change.typed, self._request.given_class)
+        check_declared(model_of(change.typed, self._request.given_class), body["properties"])
         if self._request.is_strict:
             extra_names = change.extra_row.extra_names if change.extra_row else ()
             self._check_names(omit(body["properties"], *extra_names), is_closed=True)
@@ -316,7 +319,7 @@ def _creation_body(change: Change, definition: JsonObject, kept: KeptVectors) ->
         return body
     from weaviate.classes.record_writes import current_vectors, given_values
 
-    whole = objects.replacement_body(change.typed, body["class"], body["id"], None, body.get("tenant"))
+    whole = objects.object_body(whole_values(change.typed), body["class"], body["id"], None, body.get("tenant"))
     properties = {name: value for name, value in whole["properties"].items() if value is not None}
     vectors = vectors_of(body)
     supplies_only_vector = UNNAMED in vectors and len(vectors_by_name(definition)) == 1

@@ -1,8 +1,4 @@
-"""Refuse a single vector for a typed class's multi-vector index, and the reverse, before it is sent.
-
-The server stores such an object before its index rejects the vector. With `ASYNC_INDEXING`, the write succeeds, and
-the index also drops the vectors that were queued beside it. A class that a string names is not looked up for this.
-"""
+"""Checks the arguments of a call against its typed class, before anything is sent. A class name is not looked up."""
 
 from __future__ import annotations
 
@@ -27,23 +23,58 @@ if TYPE_CHECKING:
     from weaviate.classes.record import Model
 
 
-def check_vector_shapes(vector: Any, data_object: object, class_name: object) -> None:
-    """Raise `ValueError` if the argument `vector` of a write has a shape that its index rejects.
+def check_typed_arguments(class_name: object, *arguments: object) -> None:
+    """Raise `ValueError` if a typed class gets a filter or a property of another one. A plain name may be an alias."""
+    if isinstance(class_name, type) and issubclass(class_name, TypedClass):
+        from weaviate.classes.typed_conditions import check_own_properties
 
-    The typed class is that of `data_object`, or else `class_name`. Without a typed class, every shape passes.
+        check_own_properties(cast("Any", class_name), arguments)
+
+
+def has_required(class_name: object) -> bool:
+    """Return True for a typed class that has required properties, also inside its nested objects."""
+    return bool(getattr(class_name, "_checked", None))
+
+
+def check_declared(
+    model: type[Model] | None,
+    properties: Mapping[str, Any] | None = None,
+    vector: Any = None,
+    *,
+    is_update: bool = False,
+) -> None:
+    """Raise `ValueError` if a write breaks what its typed class declares. Without a typed class, every write passes.
+
+    A job checks the `properties` before it pays for an embedding, and the `vector` once it has that.
     """
-    model = type(data_object) if isinstance(data_object, TypedClass) else class_name
-    if vector is None or not (isinstance(model, type) and issubclass(model, TypedClass)):
+    if model is None:
         return
-    typed = cast("type[Model]", model)
-    takes_rows = _declared_shapes(typed)
+    if properties is not None and has_required(model):
+        _check_required(model, properties, is_update=is_update)
+    if vector is not None:
+        _check_vector_shapes(model, vector)
+
+
+def _check_required(model: Any, properties: Mapping[str, Any], *, is_update: bool) -> None:
+    from weaviate.classes.required import check_values
+
+    check_values(model._checked, properties, is_update=is_update)
+
+
+def _check_vector_shapes(model: type[Model], vector: Any) -> None:
+    """Refuse a single vector for a multi-vector index, and the reverse.
+
+    The server stores such an object before its index rejects the vector. With `ASYNC_INDEXING`, the write succeeds, and
+    the index also drops the vectors that were queued beside it.
+    """
+    takes_rows = _declared_shapes(model)
     vectors: Mapping[str, Any] = vector if is_mapping(vector) else {UNNAMED: vector}
     for name, values in vectors.items():
         fits_both = name != UNNAMED and is_single_row(values)  # `fit_vectors` gives it the right shape
         if name in takes_rows and values is not None and not fits_both:
             given = False if type(values) is ColumnVector else has_rows(values)
             if given is not None and given != takes_rows[name]:
-                raise ValueError(_wrong_shape(typed.__collection__, name, takes_rows=takes_rows[name]))
+                raise ValueError(_wrong_shape(model.__collection__, name, takes_rows=takes_rows[name]))
 
 
 @lru_cache(maxsize=1000)
