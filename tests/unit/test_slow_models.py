@@ -4,12 +4,14 @@ import asyncio
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextvars import ContextVar
+from functools import partial
 
 import pytest
 
 import weaviate
 from tests.support.declared_models import chunk_class
-from weaviate import Embed
+from weaviate import Config, Embed
+from weaviate.exceptions import WeaviateTimeoutError
 
 USER = ContextVar("user")
 
@@ -45,3 +47,51 @@ def test_a_call_without_a_model_passes_the_searches_that_wait_for_theirs(has_que
     asyncio.run(main())
 
     assert users == ["anna", "anna"]
+
+
+class SlowModel:
+    """Moves its own clock in place of waiting."""
+
+    def __init__(self, seconds):
+        self.seconds, self.now = seconds, 0
+
+    def encode(self, texts, key=None):
+        self.now += self.seconds
+        return [[1.0, 2.0] for _ in texts]
+
+    __call__ = encode
+
+
+def client_with(model, function):
+    config = Config(total_timeout=120)
+    client = weaviate.Client(":memory:", embed={"Chunk": Embed(function, "text")}, additional_config=config)
+    client.schema.create_class(chunk_class())
+    client._connection.clock = lambda: model.now
+    return client
+
+
+@pytest.mark.parametrize(
+    ("function_of", "name"),
+    [
+        (lambda model: model.encode, "SlowModel.encode"),
+        (lambda model: model, "SlowModel"),
+        (lambda model: partial(model.encode, key="secret"), "SlowModel.encode"),
+    ],
+)
+def test_a_search_whose_time_runs_out_in_the_model_names_the_model(function_of, name):
+    model = SlowModel(seconds=121)
+
+    with pytest.raises(WeaviateTimeoutError, match=f"model {name} timed out: .* total timeout of 120 s") as raised:
+        search(client_with(model, function_of(model)))
+
+    assert raised.value.is_total
+    assert not raised.value.sent
+
+
+def test_a_model_that_leaves_time_gets_its_search_and_a_write_waits_for_any():
+    model = SlowModel(seconds=100)
+    client = client_with(model, model)
+
+    assert search(client) == {"data": {"Get": {"Chunk": []}}}
+    model.seconds = 1000
+    assert client.data_object.exists(client.data_object.create({"text": "tides"}, "Chunk"), "Chunk")
