@@ -124,8 +124,17 @@ class PreparedQuery:
         return {"data": data}
 
 
-def prepared(document: DocumentNode, operation_name: str | None = None) -> PreparedQuery | None:
-    """Return a `PreparedQuery` for a document, or None if the document needs a full `Translation`."""
+def prepared(
+    document: DocumentNode,
+    operation_name: str | None = None,
+    arguments: JsonObject | None = None,
+    *,
+    are_checked: bool = False,
+) -> PreparedQuery | None:
+    """Return a `PreparedQuery` for a document, or None if the document needs a full `Translation`.
+
+    `arguments` are those of its only class, if the caller has converted them. `are_checked` is about their types.
+    """
     operation = document.definitions[0] if len(document.definitions) == 1 and not operation_name else None
     if not isinstance(operation, OperationDefinitionNode) or operation.operation is not OperationType.QUERY:
         return None
@@ -137,8 +146,10 @@ def prepared(document: DocumentNode, operation_name: str | None = None) -> Prepa
     if query is None or kind not in _EXAMPLES:
         return None
     try:
-        arguments = entries(query.arguments or (), {})
-        check_arguments(kind, arguments)
+        if arguments is None or len(arguments) != len(query.arguments or ()):  # the stages leave out a null
+            arguments = entries(query.arguments or (), {})
+        if not are_checked:
+            check_arguments(kind, arguments)
         shape = _shape(kind, query, arguments)
         template = None if shape is None or len(shape) > _MAX_SHAPE_LENGTH else _template(shape)
         values = None if template is None else _values(kind, arguments)
