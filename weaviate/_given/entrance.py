@@ -97,6 +97,7 @@ def _of_values(
 def _of_typed(typed: Model, fields: Fields, call: WriteCall, uuid: UUID | None, tenant: str | None) -> Given:
     """An update has only the changes of a typed object, and every other call has all its values."""
     class_name, sent = class_of_typed(typed, call.class_name, tenant), Sent.of(typed)
+    identity: str | None
     if call.name == "update":
         from weaviate.classes.record_writes import patch_of
 
