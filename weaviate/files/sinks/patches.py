@@ -54,7 +54,8 @@ class Change(NamedTuple):
     `embedded` has the properties that each `Embed` of the call reads, by the name of its vector.
 
     `needs_look_up` is True until the row is compared with its object. With `may_skip`, that takes the equal values out
-    of the patch. `is_unchanged` is True if nothing is left to write.
+    of the patch. `is_unchanged` is True if nothing is left to write. `is_indexed` is True if a check has shown that no
+    index lacks the object.
     """
 
     number: int
@@ -75,6 +76,7 @@ class Change(NamedTuple):
     needs_look_up: bool = False
     may_skip: bool = False
     is_unchanged: bool = False
+    is_indexed: bool = False
 
     @property
     def typed(self) -> Model | None:

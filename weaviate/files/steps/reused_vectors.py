@@ -122,7 +122,7 @@ class VectorReuse:
                 yield from find_vectors(vector, page)
         unchanged = [row for row in rows if self._is_unchanged(row)] if self._needs_no_write else []
         if unchanged and not is_indexed:
-            is_indexed = yield from self._is_indexed(rows)
+            is_indexed = yield from self.is_indexed(rows)
         if not is_indexed:
             unchanged = []  # only the row's write closes a gap, and its neighbors may lack their links
         numbers = {row.read.numbers[row.position] for row in unchanged}
@@ -203,7 +203,7 @@ class VectorReuse:
             return not differences(ObjectContent.of(wanted), old, read.destination.plan.definition or {})
         return False
 
-    def _is_indexed(self, rows: Sequence[_Row]) -> Flow[bool]:
+    def is_indexed(self, rows: Sequence[RowVectors]) -> Flow[bool]:
         """Return True if no killed run has left one of the objects out of an index. A failed check proves nothing."""
         job = self._job
         objects = {row.stored["id"].lower(): row.stored for row in rows if row.stored and vectors_of(row.stored)}

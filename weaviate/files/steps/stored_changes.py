@@ -31,7 +31,7 @@ from weaviate.files.import_report import ROW_ERRORS, CompactCounter
 from weaviate.files.rows import PART_BYTES, SURVEYED_ROWS
 from weaviate.files.steps.declared_changes import add_vector, writes_source
 from weaviate.files.steps.earlier_rows import EarlierRows
-from weaviate.files.steps.reused_vectors import RowVectors, as_numbers, find_vectors, may_skip_writes
+from weaviate.files.steps.reused_vectors import RowVectors, VectorReuse, as_numbers, find_vectors, may_skip_writes
 from weaviate.files.steps.uuid_look_up import is_unanswerable
 
 if TYPE_CHECKING:
@@ -65,6 +65,7 @@ class StoredChanges:
         self._definition = without_dropped_vectors(job.main.plan.definition or {})
         self._may_skip = may_skip_writes(job)
         self._can_read = bool(properties_by_name(self._definition)) and job.main.may_have_objects
+        self._reuse = VectorReuse(job)
         self._keys = CompactCounter()
         self._bytes = 0
         self._deadline = 0.0
@@ -114,14 +115,21 @@ class StoredChanges:
             yield from find_vectors(vector, list(rows.values()), is_dry=self._job.is_dry)
         reduced = [self._reduced(it, rows[it.number]) if it.number in rows else it for it in changes]
         # A patch leaves a stored vector out of its index, if it was out before.
-        kept = [it for it in reduced if it.number in rows and rows[it.number].kept and not it.is_unchanged]
-        self._note_skipped(kept)
-        return [change._replace(needs_look_up=False) if change.needs_look_up else change for change in reduced]
+        skipped = [it for it in reduced if it.is_unchanged or (it.number in rows and rows[it.number].kept)]
+        is_indexed = yield from self._is_indexed([rows[change.number] for change in skipped])
+        if not is_indexed:
+            self._note_skipped([change for change in skipped if not change.is_unchanged])
+        return [change._replace(needs_look_up=False, is_indexed=is_indexed) for change in reduced]
+
+    def _is_indexed(self, rows: Sequence[RowVectors]) -> Flow[bool]:
+        """Return True if a count shows that no index lacks these objects. Otherwise the update ends with a search."""
+        has_vectors = any(vectors_of(row.stored or {}) for row in rows)  # False if they were not read
+        return has_vectors and not self._job.is_dry and (yield from self._reuse.is_indexed(rows))
 
     def count_unchanged(self, changes: Sequence[Change]) -> None:
         """Record the changes that need no request, because their objects have these values."""
         self.unchanged += len(changes)
-        self._note_skipped(changes)
+        self._note_skipped([change for change in changes if not change.is_indexed])
         for change in changes:
             if change.sent and not self._job.is_dry:
                 change.sent.mark_stored(change.body["id"], change.body.get("tenant"), vectors_of(change.body))
