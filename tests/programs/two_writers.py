@@ -115,7 +115,7 @@ class Memos:
         if self.args.plain:
             self.editor.data_object.update(values, self.name, uuid, tenant=self.tenant)
         else:
-            assert self.editor.batch.update_objects(self.name, [{"id": uuid, **values}], tenant=self.tenant).updated
+            assert self.editor.batch.update_objects(self.name, [{"id": uuid, **values}], tenant=self.tenant).matches
 
     def write_in_turns(self, edits):
         for uuid, values in edits.items():

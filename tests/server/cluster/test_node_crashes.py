@@ -61,7 +61,7 @@ JOBS = {
     "Keyed": lambda batch, name: batch.import_objects(ROWS, name).stored,
     "Synced": lambda batch, name: batch.import_objects(ROWS, name, delete_missing="all").stored,
     "Unkeyed": lambda batch, name: batch.import_objects([{"number": 1} for _ in ROWS], name).stored,
-    "Updated": lambda batch, name: batch.update_objects(name, ROWS).updated,
+    "Updated": lambda batch, name: batch.update_objects(name, [row | {"number": -1} for row in ROWS]).updated,
     "Filtered": lambda batch, name: batch.update_objects(name, {"number": 1}, where=EVERY_NOTE).updated,
     "Deleted": lambda batch, name: batch.delete_objects(name, EVERY_NOTE, all=True)["results"]["successful"],
 }

@@ -168,6 +168,7 @@ def test_a_dataframe_of_an_export_finds_its_objects_and_keeps_nested_ints(client
     rows = [{"sku": sku, "meta": {"page": sku} if sku else {"source": "web"}} for sku in range(5)]
     client.batch.import_objects(rows, name, uuid="sku")
     before, frame = stored(client, name), client.data_object.export(name).to_pandas().drop(columns="id")
+    client.batch.update_objects(name, {"meta": {"source": "lost"}}, all_objects=True)
 
     result = client.batch.update_objects(name, frame, uuid="sku", upsert=True)
 

@@ -46,7 +46,7 @@ def test_a_value_that_no_data_type_holds(run, row, path):
     status, messages = run(row, "--dry-run")
 
     assert status == run(row)[0] == 1
-    assert f"(--rename {path}=)" in messages
+    assert f"out: --rename {path}=" in messages
     assert run(row, "--dry-run", "--rename", f"{path}=")[0] == run(row, "--rename", f"{path}=")[0] == 0
 
 
