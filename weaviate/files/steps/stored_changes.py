@@ -222,7 +222,7 @@ class StoredChanges:
         """Return the properties in which a change equals its object, or None if the row may fail when it is sent."""
         definition = self._definition
         with suppress(*ROW_ERRORS):
-            values = orjson.loads(encode_json(change.whole_body["properties"], "changes"))
+            values: JsonObject = orjson.loads(encode_json(change.whole_body["properties"], "changes"))
             if has_large_integers(values):  # they are equal to their neighbors
                 return None
             new = {name: value for name, value in values.items() if value is not None}
