@@ -135,7 +135,7 @@ async def add_note(client: Client, draft: Draft) -> str:
     return await client.data_object.create(draft, Note)
 
 
-@router.get("/notes/{uuid}", response_model_exclude={"source", "digest"})
+@router.get("/notes/{uuid}", response_model_exclude={"source"})
 async def read_note(client: Client, uuid: UUID) -> Note:
     """Return a whole note."""
     note = await client.data_object.get_by_id(uuid, class_name=Note)

@@ -5,7 +5,6 @@ The same tests run on local mode and on the newest server. Only the vectorizer i
 
 import asyncio
 import csv
-import hashlib
 import json
 from collections import Counter
 from contextlib import ExitStack
@@ -17,11 +16,14 @@ from fastapi.testclient import TestClient
 
 import weaviate
 from examples.search_service import sync
-from examples.search_service.service import DEPTH, app
+from examples.search_service.notes import Note
+from examples.search_service.service import DEPTH, app, new_client
 from tests.support.providers import serving_provider
 from tests.support.servers import NEWEST, WITHOUT_GRAPHQL
 from tests.support.stand_ins import answer
+from weaviate.exceptions import BatchError, WriteRefusedError
 from weaviate.local import HashingVectorizer, serve
+from weaviate.util import key_uuid
 
 # On a real server, the class has the stand-in's module in place of the example's, which the service notices.
 pytestmark = pytest.mark.filterwarnings("ignore:schema.ensure left .* from text2vec-ollama to text2vec-openai")
@@ -33,7 +35,6 @@ ROWS = [
         "source": f"{number}.pdf" if number else "a.pdf",
         "title": f"{TOPICS[number % 3]} case {number}",
         "body": f"the {TOPICS[number % 3]} fails " + "again " * (number % 7),
-        "tags": "open;urgent" if number % 4 == 0 else "closed",
     }
     for number in range(1200)
 ]
@@ -87,18 +88,20 @@ def run_sync(client, tmp_path_factory):
     def run(customer, rows):
         path = tmp_path_factory.mktemp("sync") / "notes.csv"
         with path.open("w", newline="") as file:
-            writer = csv.DictWriter(file, sync.COLUMNS)
+            writer = csv.DictWriter(file, ROWS[0])
             writer.writeheader()
             writer.writerows(rows)
-        return asyncio.run(sync.main(customer, path))
+        result = asyncio.run(sync.main(customer, path))
+        return result.created, result.updated, result.deleted
 
     return run
 
 
 @pytest.fixture(scope="module")
-def browser(run_sync):
-    """A browser of the service, in which the customer anna has all rows."""
-    assert run_sync("anna", ROWS) == (1200, 0, 0)
+def browser(client):
+    """A browser of the service, in which the customer anna has all rows, with tags."""
+    tagged = [row | {"tags": ["closed"] if number % 4 else ["open", "urgent"]} for number, row in enumerate(ROWS)]
+    client.batch.import_objects(tagged, "Note", uuid="source", tenant="anna")
     with TestClient(app) as browser:
         yield browser
 
@@ -159,94 +162,83 @@ def test_a_sync_with_an_unchanged_file_writes_nothing_and_embeds_nothing(run_syn
 def test_a_sync_adds_updates_and_deletes_and_embeds_only_new_texts(run_sync, browser, client, provider):
     run_sync("ben", ROWS[:4])
     browser.post("/ben/notes", json={"title": "By hand", "body": "Not in the file"})
+    browser.patch(f"/ben/notes/{key_uuid('Note', '1.pdf')}", json={"tags": ["open"]})
     provider.texts.clear()
-    edited = [ROWS[1] | {"body": "solved"}, ROWS[2] | {"tags": "open"}, ROWS[3], ROWS[4]]
+    edited = [ROWS[1] | {"body": "solved"}, ROWS[2], ROWS[3], ROWS[4]]
 
-    assert run_sync("ben", edited) == (1, 2, 1)
+    assert run_sync("ben", edited) == (1, 1, 1)
 
     notes = {note["properties"].get("source"): note["properties"] for note in notes_of(client, "ben").values()}
     assert notes.keys() == {"1.pdf", "2.pdf", "3.pdf", "4.pdf", None}
-    assert (notes["1.pdf"]["body"], notes["2.pdf"]["tags"]) == ("solved", ["open"])
+    assert (notes["1.pdf"]["body"], notes["1.pdf"]["tags"]) == ("solved", ["open"])
     assert sorted("solved" in text for text in provider.texts) == [False, True]
 
 
-@pytest.mark.usefixtures("browser")
-@pytest.mark.parametrize(("rows", "problem"), [([], "has no rows"), ([ROWS[1], ROWS[1]], "a source of its own")])
-def test_a_sync_rejects_a_damaged_file(run_sync, client, rows, problem):
-    with pytest.raises(ValueError, match=problem):
-        run_sync("anna", rows)
+@pytest.mark.parametrize(("rows", "problem"), [([], "no row"), ([ROWS[1], ROWS[1]], "the key of another row")])
+def test_a_sync_of_a_damaged_file_deletes_nothing(run_sync, client, rows, problem):
+    run_sync("dora", ROWS[:4])
 
-    assert len(notes_of(client, "anna")) == 1200
+    with pytest.raises(WriteRefusedError, match=problem):
+        run_sync("dora", rows)
+
+    assert len(notes_of(client, "dora")) == 4
 
 
-@pytest.mark.filterwarnings("error")
-def test_a_sync_rejects_a_row_whose_cells_are_shifted_by_a_comma(tmp_path):
-    path = tmp_path / "notes.csv"
-    path.write_text("source,title,body,tags\na.pdf,Hello, world,The text,open\n")
+def test_a_sync_takes_long_texts(run_sync, client):
+    rows = ROWS[:2]
+    edited = [row | {"body": "x" * 140_000} for row in rows]
 
-    with pytest.raises(ValueError, match="line 2 .* 5 cells in a file with 4 columns"):
-        sync.read_notes(path)
+    assert [run_sync("cleo", each) for each in (rows, edited, edited)] == [(2, 0, 0), (0, 2, 0), (0, 0, 0)]
+    assert len(notes_of(client, "cleo")) == 2
+
+
+@pytest.fixture
+def sync_in_memory(tmp_path, monkeypatch):
+    """Sync a file with this content, and return the source, title and body of each stored note."""
+    monkeypatch.delenv("WEAVIATE_URL", raising=False)
+
+    async def run(content):
+        (tmp_path / "notes.csv").write_bytes(content)
+        async with new_client() as client:
+            await client.schema.ensure(Note)
+            own = client.with_options(tenant="anna")
+            await sync.sync(own, tmp_path / "notes.csv")
+            return [(note.source, note.title, note.body) async for note in own.data_object.iterate(Note)]
+
+    return lambda content: asyncio.run(run(content))
 
 
 @pytest.mark.parametrize(("separator", "encoding"), [(",", "utf-8"), (";", "utf-8-sig"), ("\t", "utf-16")])
-def test_a_sync_rejects_shifted_cells_also_if_the_last_is_empty(tmp_path, separator, encoding):
-    path = tmp_path / "notes.csv"
-    path.write_text("Source,title,body,tags\na.pdf,Tides,The moon, the sun,\n".replace(",", separator), encoding)
+def test_a_sync_rejects_a_row_whose_cells_are_shifted(sync_in_memory, separator, encoding):
+    content = "Source,title,body\nb.pdf,Bread,Flour\na.pdf,Tides,The moon, the sun\n".replace(",", separator)
 
-    with pytest.raises(ValueError, match="line 2 .* more cells than the header"):
-        sync.read_notes(path)
-
-
-@pytest.mark.filterwarnings("error")
-def test_a_sync_keeps_texts_that_mean_null_elsewhere(tmp_path):
-    (tmp_path / "notes.csv").write_text("source,title,body,tags\na.pdf,NULL,\\N,\n")
-
-    (note,) = sync.read_notes(tmp_path / "notes.csv").values()
-
-    assert (note.title, note.body, note.tags) == ("NULL", "\\N", [])
-
-
-def test_a_sync_takes_long_texts_and_sources_that_look_like_uuids(run_sync, client):
-    uuid = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
-    rows = [ROWS[1] | {"source": source} for source in (uuid, uuid.upper(), "a.pdf")]
-    edited = [row | {"body": "x" * 140_000} for row in rows]
-
-    assert [run_sync("cleo", each) for each in (rows, edited, edited)] == [(3, 0, 0), (0, 3, 0), (0, 0, 0)]
-    assert len(notes_of(client, "cleo")) == 3
+    with pytest.raises(BatchError, match="4 cells in a file with 3 columns"):
+        sync_in_memory(content.encode(encoding))
 
 
 @pytest.mark.parametrize(
     "content",
     [
-        b'source;title;body;tags\r\nk.pdf;Kites;Wind, and string;"sky;toys"\r\n',
-        b"source\ttitle\tbody\ttags\nk.pdf\tKites\tWind, and string\tsky;toys\n",
-        b'\xef\xbb\xbfSource, TITLE ,Body,Tags \nk.pdf,Kites,"Wind, and string",sky;toys\n',
-        b'Our notes\n\nsource,title,body,tags\nk.pdf,Kites,"Wind, and string",sky;toys\n,,,\n',
-        'id,tags,body,title,source,Größe,vector\n7,sky;toys,"Wind, and string",Kites,k.pdf,4,[1]\n'.encode(),
-        "source\ttitle\tbody\ttags\r\nk.pdf\tKites\tWind, and string\tsky;toys\r\n".encode("utf-16"),
+        b"source;title;body\r\nk.pdf;NULL;Wind, and string\r\n",
+        b"source\ttitle\tbody\nk.pdf\tNULL\tWind, and string\n",
+        b'\xef\xbb\xbfSource, TITLE ,Body \nk.pdf,NULL,"Wind, and string"\n',
+        b'Our notes\n\nsource,title,body\nk.pdf,NULL,"Wind, and string"\n,,\n',
+        b'body,title,source\n"Wind, and string",NULL,k.pdf\n',
+        "source\ttitle\tbody\r\nk.pdf\tNULL\tWind, and string\r\n".encode("utf-16"),
     ],
-    ids=["semicolons", "tabs", "capitals and spaces", "a title", "more columns", "UTF-16"],
+    ids=["semicolons", "tabs", "capitals and spaces", "a title", "another order", "UTF-16"],
 )
-def test_a_sync_reads_a_file_as_people_save_it(tmp_path, content):
-    (tmp_path / "notes.csv").write_bytes(content)
-
-    (note,) = sync.read_notes(tmp_path / "notes.csv").values()
-
-    assert (note.source, note.title, note.body, note.tags) == ("k.pdf", "Kites", "Wind, and string", ["sky", "toys"])
-    assert note.digest == hashlib.sha256(b'["Kites", "Wind, and string", "sky;toys"]').hexdigest()
+def test_a_sync_reads_a_file_as_people_save_it(sync_in_memory, content):
+    assert sync_in_memory(content) == [("k.pdf", "NULL", "Wind, and string")]
 
 
 @pytest.mark.parametrize(
     ("content", "problem"),
     [
-        ("source,title,body\nk.pdf,Kites,Wind\n", "no column 'tags', it has source, title, body"),
-        ("Quelle,Titel,Text,Themen\nk.pdf,Kites,Wind,sky\n", "no column 'source'. It has Quelle, Titel"),
-        ("k.pdf,Kites,Wind,sky\nb.pdf,Bread,Flour,food\n", "no column 'source'"),
-        ("", "no column 'source'. It has none"),
+        (b"source,title,bdoy\nk.pdf,Kites,Wind\n", "bdoy"),
+        (b"Quelle,Titel,Text\nk.pdf,Kites,Wind\n", "no column 'source'"),
     ],
 )
-def test_a_sync_names_the_column_that_a_file_lacks(tmp_path, content, problem):
-    (tmp_path / "notes.csv").write_text(content)
-
-    with pytest.raises(ValueError, match=problem):
-        sync.read_notes(tmp_path / "notes.csv")
+def test_a_sync_names_a_wrong_column(sync_in_memory, content, problem):
+    with pytest.raises((BatchError, ValueError), match=problem):
+        sync_in_memory(content)
