@@ -118,6 +118,21 @@ def test_a_text_behind_a_reference_is_a_whole_value(client, filled):
     assert matches(client, model, model.file.on(model).value != "a.pdf") == [3]
 
 
+def test_one_of_several_targets_may_have_another_text_or_a_stop_word(client, filled):
+    name = filled(["Pro", "Pro Plus", "IT", "it", None, None, None, None]).__collection__
+    client.schema.property.create(name, prop("plans", name))
+    model = typed(client.schema.get(name))
+    for source, target in (4, 0), (4, 1), (5, 1), (5, 3), (6, 2), (7, 0):
+        client.data_object.reference.add(UUID(int=source), "plans", UUID(int=target), name, name)
+    plan = model.plans.on(model).value
+
+    def found(where):
+        return numbers(client.query.get(model).with_where(where).do())
+
+    assert (found(plan == "Pro"), found(plan != "Pro")) == ([4, 7], [4, 5, 6])
+    assert (found(plan == "IT"), found(plan != "IT")) == ([6], [4, 5, 7])
+
+
 @pytest.mark.parametrize("copies", [1, 110], ids=["few", "many"])
 def test_an_update_and_a_delete_reach_only_the_equal_text(client, filled, copies):
     model = filled(["a.pdf"] * copies + ["b.pdf", "notes.txt", "old notes.txt"])
