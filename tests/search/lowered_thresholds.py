@@ -40,7 +40,7 @@ LOWERED = FOR_TEXTS | {
     "weaviate._query.stages.QueryApi._uuids_at_once": 20,
     "weaviate.data.object_reader._UUIDS_PER_PAGE": 20,
     "weaviate.data.match_finder._SAMPLE": 20,
-    "weaviate.data.range_scan._OBJECT_COST": 0,
-    "weaviate.data.range_scan._REQUEST_COST": 0,
+    "weaviate.data.match_finder._OBJECT_COST": 0,
+    "weaviate.data.match_finder._REQUEST_COST": 0,
 }
 """The values for `program_parts.lowered`. A name that the client no longer has fails every run."""
