@@ -129,7 +129,7 @@ def main():
     with (
         tempfile.TemporaryDirectory() as folder,
         server_or_cluster(arguments.version, settings, three_nodes=arguments.three_nodes) as url,
-        patch("weaviate.data.index_gaps._QUIET_SECONDS", 0.05),  # otherwise the writer closes all gaps first
+        patch("weaviate._gaps.index_gaps._QUIET_SECONDS", 0.05),  # otherwise the writer closes all gaps first
     ):
         source = Path(folder, "source.db")
         with weaviate.Client(path=source) as client:

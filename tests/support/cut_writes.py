@@ -288,9 +288,9 @@ def refusing(method, part, status=403):
 
 def skip_waits(monkeypatch):
     """Let a check confirm its gaps at once."""
-    monkeypatch.setattr("weaviate.data.index_gaps._QUIET_SECONDS", 0.0)
-    monkeypatch.setattr("weaviate.data.index_gaps._POLL_SECONDS", 0.0)
-    monkeypatch.setattr("weaviate.data.index_queue._POLL_SECONDS", 0.0)
+    monkeypatch.setattr("weaviate._gaps.index_gaps._QUIET_SECONDS", 0.0)
+    monkeypatch.setattr("weaviate._gaps.index_gaps._POLL_SECONDS", 0.0)
+    monkeypatch.setattr("weaviate._gaps.index_queue._POLL_SECONDS", 0.0)
 
 
 def crash_after_first_batch(server, lost, name="Note"):

@@ -12,9 +12,9 @@ from tests.support.definitions import uid
 from tests.support.migrations import CONVERTED, Scene, Worker
 from tests.support.stand_ins import Clock, ScriptedTransport, answer, connection_over
 from weaviate import Shard
+from weaviate._gaps.index_gaps import IndexGaps
+from weaviate._gaps.index_queue import QueuedVectorsError
 from weaviate.batch import Batch
-from weaviate.data.index_gaps import IndexGaps
-from weaviate.data.index_queue import QueuedVectorsError
 from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError
 from weaviate.schema import Schema
 

@@ -197,7 +197,7 @@ def compared(server: LookUps, text: TextCondition, where: Simplified) -> StageFl
         if max(number, len(rows)) < limit:
             compare(rows)
             return matches, others
-    from weaviate.data.match_finder import TextReader  # which sends its pages through the stages
+    from weaviate._scan.match_finder import TextReader  # which sends its pages through the stages
 
     pages = TextReader(server.connection, server.class_name, server.tenant, given, ExactFilter(text.clause, [text]))
     while (page := (yield from pages.next_rows())) is not None:

@@ -1,6 +1,6 @@
 """The expired objects of a class with `filterExpiredObjects`, and the lookup of that class's time to live.
 
-`_query/workarounds/living_objects.py` applies this to queries, and `data/expired_objects.py` to the REST API.
+`_query/workarounds/living_objects.py` applies this to queries, and `_objects/expired_objects.py` to the REST API.
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L939
 """
 

@@ -10,10 +10,10 @@ from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING
 
+from weaviate._gaps.index_flush import hurried_connection
+from weaviate._gaps.index_gaps import checking_connection
 from weaviate._server.patience import Patience
 from weaviate.connect.flow import BackgroundTasks, Flow
-from weaviate.data.index_flush import hurried_connection
-from weaviate.data.index_gaps import checking_connection
 from weaviate.files.jobs.job_runs import _LOG, T, _is_input_error
 from weaviate.files.jobs.missing_objects import missing_objects_of
 from weaviate.files.jobs.waiting import TaskWaiting, cleaning_up, reads_files
@@ -22,10 +22,10 @@ from weaviate.files.steps.key_spellings import read_ahead
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Callable
 
+    from weaviate._scan.object_reader import WriteTargets
+    from weaviate.batch._engine.task_engine import TaskEngine
     from weaviate.batch.results import ImportResult, UpdateResult
-    from weaviate.batch.task_engine import TaskEngine
     from weaviate.connect.connection import AsyncConnection
-    from weaviate.data.object_reader import WriteTargets
     from weaviate.files.jobs.bulk_import import BulkImport
     from weaviate.files.jobs.bulk_update import BulkUpdate
     from weaviate.files.jobs.row_import import RowImport

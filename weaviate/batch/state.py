@@ -7,17 +7,17 @@ from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar
 
 from weaviate._core.arguments import consistency_value
 from weaviate._core.hints import version_4_hints
-from weaviate.batch.blocks import Blocks
+from weaviate.batch._engine.blocks import Blocks
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from weaviate.batch.blocks import Block
+    from weaviate.batch._engine.blocks import Block
+    from weaviate.batch._engine.task_engine import TaskEngine
+    from weaviate.batch._engine.thread_engine import ThreadEngine
     from weaviate.batch.payloads import Kind
     from weaviate.batch.results import BatchSnapshot, FailedItem
     from weaviate.batch.settings import BatchSettings
-    from weaviate.batch.task_engine import TaskEngine
-    from weaviate.batch.thread_engine import ThreadEngine
     from weaviate.connect.connection import BaseConnection
     from weaviate.gql.argument_checker import LevelName
     from weaviate.types import ConsistencyLevel, JsonObject

@@ -11,10 +11,10 @@ from weaviate._core.arguments import check_minimum, check_type, count_text
 from weaviate._core.imports import optional_package
 from weaviate._core.objects import as_array, with_default_vector, with_each_vector
 from weaviate._core.terminal import is_shown, progress_bar
+from weaviate._objects.arrow_columns import unpacked
+from weaviate._objects.object_origin import typed_page
+from weaviate._scan.uuid_ranges import UuidRanges
 from weaviate.connect.flow import BackgroundTasks, BackgroundThreads
-from weaviate.data.arrow_columns import unpacked
-from weaviate.data.object_origin import typed_page
-from weaviate.data.uuid_ranges import UuidRanges
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
@@ -22,10 +22,10 @@ if TYPE_CHECKING:
     import pandas as pd  # pyright: ignore[reportMissingTypeStubs]
     import polars as pl
 
+    from weaviate._objects.arrow_columns import ArrowColumns, ArrowTable
+    from weaviate._scan.object_reader import ObjectReader, Page
+    from weaviate._scan.uuid_ranges import UuidRange
     from weaviate.connect.connection import AsyncConnection, Connection
-    from weaviate.data.arrow_columns import ArrowColumns, ArrowTable
-    from weaviate.data.object_reader import ObjectReader, Page
-    from weaviate.data.uuid_ranges import UuidRange
     from weaviate.data.vector_map import Figure, Reducer
     from weaviate.types import ClassName, JsonObject
 

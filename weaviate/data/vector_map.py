@@ -13,8 +13,8 @@ from weaviate.version import install_command
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from weaviate.data.arrow_columns import ArrowColumns
-    from weaviate.data.object_reader import ObjectReader
+    from weaviate._objects.arrow_columns import ArrowColumns
+    from weaviate._scan.object_reader import ObjectReader
     from weaviate.types import JsonObject
 
 Figure: TypeAlias = Any

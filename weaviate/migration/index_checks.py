@@ -2,7 +2,7 @@
 
 These are the objects of a request that this run has seen fail, all that an earlier run has written, and all that were
 written before a restart of the server. They equal their originals even if an index lacks them. See
-`weaviate.data.index_gaps`.
+`weaviate._gaps.index_gaps`.
 
 The copy is private, so it gets patches. A refilled class is in use, so it gets only whole objects, as from a batch.
 """
@@ -12,10 +12,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import reference_targets
+from weaviate._gaps.index_gaps import CHECK_ERRORS, checks_indexes, log_gaps, repair_call
+from weaviate._gaps.index_nudges import harm_of_nudge, nudged
+from weaviate._gaps.index_repair import IndexRepair
 from weaviate._server.patience import may_be_restart
-from weaviate.data.index_gaps import CHECK_ERRORS, checks_indexes, log_gaps, repair_call
-from weaviate.data.index_nudges import harm_of_nudge, nudged
-from weaviate.data.index_repair import IndexRepair
 from weaviate.exceptions import MigrationError, WeaviateBaseError, WeaviateConnectionError
 
 if TYPE_CHECKING:

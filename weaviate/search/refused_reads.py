@@ -1,7 +1,7 @@
 """Fallbacks for reads that the REST API refuses to an API key with limited permissions.
 
-A key that may read only data, and no class definitions, gets its vectors here. `data/tenant_list.py` has the fallback
-for lists.
+A key that may read only data, and no class definitions, gets its vectors here. `_objects/tenant_list.py` has the
+fallback for lists.
 """
 
 from __future__ import annotations

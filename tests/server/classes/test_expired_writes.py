@@ -533,7 +533,7 @@ def test_the_log_has_the_sum_of_all_pages(server, caplog):
 @pytest.mark.parametrize("seconds", [0, DAY])
 @WITH_MESSAGES
 def test_a_key_that_can_not_read_the_class_brings_nothing_back(admin, url, monkeypatch, seconds):
-    monkeypatch.setattr("weaviate.data.object_reader._UUIDS_PER_PAGE", 3)
+    monkeypatch.setattr("weaviate._scan.object_reader._UUIDS_PER_PAGE", 3)
     memory = create(admin, "_lastUpdateTimeUnix", seconds)
     store(admin, memory, range(4))
     role = memory.__collection__.lower()

@@ -11,11 +11,11 @@ import pytest
 from tests.support.stand_ins import AsyncTransport, Clock, ScriptedTransport, answer, connection_over
 from tests.unit.batch.fault_server import TRANSIENT, FaultServer, batch_on
 from weaviate import WeaviateErrorRetryConf
-from weaviate.batch.delivery import Delivery
-from weaviate.batch.item_encoding import encode_object
-from weaviate.batch.queue import ItemQueue
+from weaviate.batch._engine.delivery import Delivery
+from weaviate.batch._engine.item_encoding import encode_object
+from weaviate.batch._engine.queue import ItemQueue
+from weaviate.batch._engine.sizing import Sizer
 from weaviate.batch.settings import BatchSettings
-from weaviate.batch.sizing import Sizer
 from weaviate.config import Retry
 from weaviate.connect import Response
 from weaviate.connect.flow import drive_async

@@ -120,7 +120,7 @@ def delete_first_object(server):
 
 @pytest.mark.parametrize("in_memory", [1000, 4], ids=["uuids in memory", "uuids in a file"])
 def test_with_several_shards_the_flush_names_every_object_within_the_limit_of_the_server(in_memory, monkeypatch):
-    monkeypatch.setattr("weaviate.data.index_ledger._UUIDS_IN_MEMORY", in_memory)
+    monkeypatch.setattr("weaviate._gaps.index_ledger._UUIDS_IN_MEMORY", in_memory)
     server = DamagedIndex(NOTES | {"shardingConfig": {"desiredCount": 3}})
     server.local.server.settings = replace(server.local.server.settings, maximum_results=5)
 

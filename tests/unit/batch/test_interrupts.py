@@ -8,9 +8,9 @@ from collections import Counter
 
 import pytest
 
-from weaviate.batch import queue as queue_module
-from weaviate.batch.item_encoding import AS_JSON
-from weaviate.batch.queue import ItemQueue
+from weaviate.batch._engine import queue as queue_module
+from weaviate.batch._engine.item_encoding import AS_JSON
+from weaviate.batch._engine.queue import ItemQueue
 
 CHECKS = ("CALL", "RESUME", "JUMP_BACKWARD")
 """CPython handles signals after instructions with these names."""

@@ -12,7 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from weaviate._core.uuids import random_uuid
-from weaviate.batch.item_encoding import Form, encode_object, encode_reference
+from weaviate.batch._engine.item_encoding import Form, encode_object, encode_reference
 
 ID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 

@@ -163,7 +163,7 @@ def test_items_that_are_lost_at_the_end_are_logged(program, when):
 def test_a_callback_that_never_returns_does_not_keep_the_program_alive():
     program = """
 import threading
-from weaviate.batch import engine
+from weaviate.batch._engine import engine
 engine.EXIT_SECONDS = 0.5
 called = threading.Event()
 def callback(results):

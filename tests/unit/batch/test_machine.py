@@ -12,12 +12,12 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, pr
 
 from tests.support.stand_ins import Clock, connection_over
 from tests.unit.batch.fault_server import FAULTS, FaultServer
-from weaviate.batch.delivery import Delivery
-from weaviate.batch.item_encoding import encode_object, encode_reference
-from weaviate.batch.items import State
-from weaviate.batch.queue import ItemQueue
+from weaviate.batch._engine.delivery import Delivery
+from weaviate.batch._engine.item_encoding import encode_object, encode_reference
+from weaviate.batch._engine.items import State
+from weaviate.batch._engine.queue import ItemQueue
+from weaviate.batch._engine.sizing import Sizer
 from weaviate.batch.settings import BatchSettings
-from weaviate.batch.sizing import Sizer
 from weaviate.config import Retry
 from weaviate.connect.flow import Pause, Send, drive
 

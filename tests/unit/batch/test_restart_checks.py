@@ -28,7 +28,7 @@ def import_in_batches(server):
 
 @pytest.mark.parametrize("in_memory", [1000, 4], ids=["uuids in memory", "uuids in a file"])
 def test_an_import_raises_for_the_rows_whose_vectors_a_crash_has_lost(server, in_memory, monkeypatch):
-    monkeypatch.setattr("weaviate.data.index_ledger._UUIDS_IN_MEMORY", in_memory)
+    monkeypatch.setattr("weaviate._gaps.index_ledger._UUIDS_IN_MEMORY", in_memory)
     crash_after_first_batch(server, [uid(8), uid(9)])
 
     with pytest.raises(WeaviateBaseError, match=ADVICE) as raised:
@@ -38,7 +38,7 @@ def test_an_import_raises_for_the_rows_whose_vectors_a_crash_has_lost(server, in
 
 
 def test_an_import_checks_all_rows_without_room_for_a_temporary_file(server, monkeypatch, tmp_path):
-    monkeypatch.setattr("weaviate.data.index_ledger._UUIDS_IN_MEMORY", 4)
+    monkeypatch.setattr("weaviate._gaps.index_ledger._UUIDS_IN_MEMORY", 4)
     monkeypatch.setattr("tempfile.tempdir", str(tmp_path / "missing"))
     crash_after_first_batch(server, [uid(8), uid(9)])
 

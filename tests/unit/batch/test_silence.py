@@ -255,7 +255,7 @@ def test_once_an_object_was_missing_an_unknown_error_leaves_unchecked_objects_in
 
 
 def test_after_many_missing_objects_the_others_are_unknown_without_a_look_up(run, monkeypatch):
-    monkeypatch.setattr("weaviate.batch.silence.MAX_MISSED_LOOKUPS", 2)
+    monkeypatch.setattr("weaviate.batch._engine.silence.MAX_MISSED_LOOKUPS", 2)
     server = Shards()
 
     batch = run(server, IDS[:12:2], batch_size=3)

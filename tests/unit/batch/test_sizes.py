@@ -9,7 +9,7 @@ import pytest
 from tests.support.stand_ins import Clock, connection_over
 from tests.unit.batch.fault_server import FaultServer
 from weaviate.batch import Batch
-from weaviate.batch.sizing import MAX_DYNAMIC_SIZE
+from weaviate.batch._engine.sizing import MAX_DYNAMIC_SIZE
 
 OBJECT_BYTES = 6200  # 768 floats and a long text
 FIRST_WINDOW = 14_600

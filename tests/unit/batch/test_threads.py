@@ -193,7 +193,7 @@ def test_a_worker_survives_unexpected_errors():
 
 @pytest.mark.parametrize("is_copy", [False, True], ids=["client", "with_options"])
 def test_the_idle_threads_end_with_their_client(is_copy, monkeypatch):
-    monkeypatch.setattr("weaviate.batch.thread_engine.IDLE_SECONDS", 600)
+    monkeypatch.setattr("weaviate.batch._engine.thread_engine.IDLE_SECONDS", 600)
     original = weaviate.Client(":memory:")
     client = original.with_options(timeout=30) if is_copy else original
     before = set(threading.enumerate())

@@ -187,9 +187,9 @@ def test_an_exact_write_compares_whole_texts(notes, write, given, meant):
 
 @pytest.fixture
 def _ranges_in_client(monkeypatch):
-    monkeypatch.setattr("weaviate.data.object_reader._UUIDS_PER_PAGE", 2)
-    monkeypatch.setattr("weaviate.data.match_finder._OBJECT_COST", 0)
-    monkeypatch.setattr("weaviate.data.match_finder._REQUEST_COST", 0)
+    monkeypatch.setattr("weaviate._scan.object_reader._UUIDS_PER_PAGE", 2)
+    monkeypatch.setattr("weaviate._scan.match_finder._OBJECT_COST", 0)
+    monkeypatch.setattr("weaviate._scan.match_finder._REQUEST_COST", 0)
 
 
 @each_write
@@ -248,7 +248,7 @@ def test_an_exact_delete_refuses_a_not_with_two_operands(notes):
 
 @pytest.fixture
 def _small_pages(monkeypatch):
-    monkeypatch.setattr("weaviate.data.object_reader._UUIDS_PER_PAGE", 2)
+    monkeypatch.setattr("weaviate._scan.object_reader._UUIDS_PER_PAGE", 2)
 
 
 @pytest.mark.usefixtures("_small_pages")

@@ -8,10 +8,10 @@ from tests.support.cut_writes import NOTES, DamagedIndex, note_rows, refusing
 from tests.support.definitions import uid
 from tests.support.stand_ins import Clock, answer, connection_over
 from weaviate._core.objects import ObjectContent
+from weaviate._gaps.index_nudges import nudged
+from weaviate._gaps.index_queue import QueuedVectorsError, UnconfirmedGapsError
+from weaviate._gaps.index_repair import IndexRepair
 from weaviate.connect.transport import connection_error
-from weaviate.data.index_nudges import nudged
-from weaviate.data.index_queue import QueuedVectorsError, UnconfirmedGapsError
-from weaviate.data.index_repair import IndexRepair
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 FLAT = NOTES | {"vectorIndexType": "flat"}
@@ -345,7 +345,7 @@ def test_a_repair_waits_for_the_queue_before_it_counts_as_failed():
 
 @pytest.mark.parametrize(("occasion", "tried"), [("job", 2), ("call", 5)])
 def test_only_a_repair_that_the_user_asked_for_goes_on_after_a_round_of_failures(occasion, tried, monkeypatch):
-    monkeypatch.setattr("weaviate.data.index_repair._REPAIRS_PER_ROUND", 2)
+    monkeypatch.setattr("weaviate._gaps.index_repair._REPAIRS_PER_ROUND", 2)
     check = Check(occasion)
     check.server.fill(note_rows(4, start=2))
     gaps = [uid(number) for number in range(1, 6)]
@@ -359,7 +359,7 @@ def test_only_a_repair_that_the_user_asked_for_goes_on_after_a_round_of_failures
 
 
 def test_a_round_with_one_failure_does_not_end_the_repair(monkeypatch):
-    monkeypatch.setattr("weaviate.data.index_repair._REPAIRS_PER_ROUND", 2)
+    monkeypatch.setattr("weaviate._gaps.index_repair._REPAIRS_PER_ROUND", 2)
     check = Check()
     check.server.fill(note_rows(2, start=2))
     gaps = [uid(number) for number in range(1, 4)]
@@ -425,7 +425,7 @@ def test_a_flat_index_needs_the_update_times_only_of_its_gaps():
 
 
 def test_the_objects_of_a_cut_request_are_found_in_every_part_of_a_long_list(monkeypatch):
-    monkeypatch.setattr("weaviate.data.index_gaps._UUIDS_PER_ROUND", 4)
+    monkeypatch.setattr("weaviate._gaps.index_gaps._UUIDS_PER_ROUND", 4)
     check = with_graph()
     check.server.unlinked.update([uid(3), uid(6)])
 
@@ -495,7 +495,7 @@ def test_an_island_that_cannot_be_written_gets_one_try():
 
 
 def test_the_node_that_began_an_island_is_written_first(monkeypatch):
-    monkeypatch.setattr("weaviate.data.index_repair._REPAIRS_AT_ONCE", 1)
+    monkeypatch.setattr("weaviate._gaps.index_repair._REPAIRS_AT_ONCE", 1)
     check = with_graph()
     check.server.island = [uid(6), FIRST]
 

@@ -8,10 +8,10 @@ from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, TypeVar
 
+from weaviate._gaps.index_flush import hurried_connection
+from weaviate._gaps.index_gaps import checking_connection
 from weaviate._server.patience import Patience
 from weaviate.connect.flow import BackgroundThreads, Flow
-from weaviate.data.index_flush import hurried_connection
-from weaviate.data.index_gaps import checking_connection
 from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
 from weaviate.files.jobs.missing_objects import missing_objects_of
 from weaviate.files.jobs.waiting import ThreadWaiting, cleaning_up, reads_files
@@ -20,10 +20,10 @@ from weaviate.files.steps.key_spellings import read_ahead
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
 
+    from weaviate._scan.object_reader import WriteTargets
+    from weaviate.batch._engine.thread_engine import ThreadEngine
     from weaviate.batch.results import ImportResult, UpdateResult
-    from weaviate.batch.thread_engine import ThreadEngine
     from weaviate.connect.connection import Connection
-    from weaviate.data.object_reader import WriteTargets
     from weaviate.files.jobs.bulk_import import BulkImport
     from weaviate.files.jobs.bulk_update import BulkUpdate
     from weaviate.files.jobs.row_import import RowImport

@@ -7,14 +7,14 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.arguments import batched, count_text
 from weaviate._core.uuids import CONTENT, PackedUuids
 from weaviate._given.typed_checks import check_typed_arguments
+from weaviate._scan.delete_results import count_of
+from weaviate._scan.deletion import Deletion
+from weaviate._scan.object_reader import WriteTargets
 from weaviate._server.catalog import look_up_class
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._server.patience import Patience
 from weaviate._write.write import way_to_accept
-from weaviate.batch.delete_results import count_of
-from weaviate.batch.deletion import Deletion
 from weaviate.connect.transport import extend_message
-from weaviate.data.object_reader import WriteTargets
 from weaviate.exceptions import BatchError, WeaviateBaseError, WriteRefusedError
 
 if TYPE_CHECKING:

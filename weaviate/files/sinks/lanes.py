@@ -16,14 +16,14 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Literal, TypeAlias
 
+from weaviate._gaps.index_ledger import IndexLedger
+from weaviate._objects.kept_vectors import ReadRefusedError
 from weaviate._server.error_texts import is_target_missing
 from weaviate._server.patience import Attempts, Patience, may_be_stored, outage_of
+from weaviate.batch._engine.sizing import Pacer
+from weaviate.batch._engine.unclear_outcomes import log_late_write, may_land_late
 from weaviate.batch.results import FailedItem
-from weaviate.batch.sizing import Pacer
-from weaviate.batch.unclear_outcomes import log_late_write, may_land_late
 from weaviate.connect.flow import Pause, Steps
-from weaviate.data.index_ledger import IndexLedger
-from weaviate.data.kept_vectors import ReadRefusedError
 from weaviate.exceptions import UnauthorizedException, WeaviateBaseError, WriteRefusedError
 from weaviate.files.import_report import ROW_ERRORS
 

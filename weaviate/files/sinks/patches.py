@@ -11,14 +11,14 @@ from weaviate._core.definitions import omit, section
 from weaviate._core.objects import vector_argument, vectors_of
 from weaviate._given.object_kinds import traits_of
 from weaviate._given.typed_objects import model_of
+from weaviate._objects import objects
+from weaviate._objects.expired_objects import ExpiredObjectError, ExpiringClass
 from weaviate._server.catalog import ClassNotLoadedError
 from weaviate._server.error_texts import EXISTS, is_tenant_missing
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.operations import Operation, expect
 from weaviate.connect.transport import Response
-from weaviate.data import objects
-from weaviate.data.expired_objects import ExpiredObjectError, ExpiringClass
 from weaviate.exceptions import (
     HasStatusAndBody,
     ObjectAlreadyExistsException,
@@ -31,11 +31,11 @@ if TYPE_CHECKING:
 
     from weaviate._core.objects import ExtraRow
     from weaviate._given.typed_objects import Sent
+    from weaviate._objects.kept_vectors import KeptVectors
     from weaviate._write.write import Kind, Target
     from weaviate.classes.record import Model
     from weaviate.classes.record_writes import Patch
     from weaviate.connect.flow import Flow
-    from weaviate.data.kept_vectors import KeptVectors
     from weaviate.files.options.import_request import ImportRequest
     from weaviate.types import JsonObject
 

@@ -15,19 +15,19 @@ from weaviate._core.hints import describe_vectors, is_about_vector_names, with_a
 from weaviate._core.objects import links_of
 from weaviate._given.typed_checks import check_declared
 from weaviate._given.typed_objects import model_of
-from weaviate.batch.item_encoding import beacon_uuids, encode_object, encode_reference
+from weaviate._objects.late_references import Linked, Unlinked, is_batch_enough, link_before_batch
+from weaviate.batch._engine.item_encoding import beacon_uuids, encode_object, encode_reference
+from weaviate.batch._engine.senders import Sender
 from weaviate.batch.payloads import item_of
 from weaviate.batch.results import FailedItem
-from weaviate.batch.senders import Sender
-from weaviate.data.late_references import Linked, Unlinked, is_batch_enough, link_before_batch
 from weaviate.files.import_report import ROW_ERRORS
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
 
     from weaviate._given.typed_objects import Sent
-    from weaviate.batch.engine import Engine
-    from weaviate.batch.item_encoding import Form
+    from weaviate.batch._engine.engine import Engine
+    from weaviate.batch._engine.item_encoding import Form
     from weaviate.connect.flow import Flow
     from weaviate.files.options.import_request import ImportRequest
     from weaviate.types import JsonObject

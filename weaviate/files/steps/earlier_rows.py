@@ -11,16 +11,16 @@ from weaviate._core.arguments import count_text, get_vector
 from weaviate._core.definitions import has_places, vectorizers
 from weaviate._core.objects import vectors_in
 from weaviate._core.uuids import PackedUuids
-from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, log_gaps, repair_call
-from weaviate.data.index_ledger import IndexLedger
-from weaviate.data.index_queue import UnconfirmedGapsError
+from weaviate._gaps.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, log_gaps, repair_call
+from weaviate._gaps.index_ledger import IndexLedger
+from weaviate._gaps.index_queue import UnconfirmedGapsError
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.rows import PART_ROWS
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from weaviate.batch.cut_writes import CutWrites
+    from weaviate.batch._engine.cut_writes import CutWrites
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.files.steps.destination import Destination, ReadPart

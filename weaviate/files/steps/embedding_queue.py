@@ -14,7 +14,7 @@ from weaviate._core.objects import vectors_in
 from weaviate._given.typed_objects import typed_object
 from weaviate._server.declared_vectors import NO_VECTOR
 from weaviate._server.embed import call_model, joined_text, single_embeds, text_name
-from weaviate.batch.sizing import Pacer
+from weaviate.batch._engine.sizing import Pacer
 from weaviate.connect.flow import Pause
 from weaviate.files.import_report import Note
 from weaviate.files.options.given_vectors import text_column

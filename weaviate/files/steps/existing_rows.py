@@ -15,7 +15,7 @@ from weaviate._core.arguments import beacon_of
 from weaviate._core.definitions import section
 from weaviate._core.objects import links_of
 from weaviate._given.typed_objects import typed_object
-from weaviate.data.late_references import has_stand_ins
+from weaviate._objects.late_references import has_stand_ins
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import ROW_ERRORS, CompactCounter, Note
 from weaviate.files.steps.job_context import Step

@@ -21,9 +21,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import data_type_of, section
 from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid
+from weaviate._objects.tenant_list import TenantPager
 from weaviate._server.catalog import FIRST_WITH_ALIASES, is_hidden, look_up_class, read_aliases
 from weaviate._server.error_texts import is_tenant_missing
-from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import (
     UnexpectedStatusCodeException,
     WeaviateBaseError,

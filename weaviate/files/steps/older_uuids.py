@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate._core.definitions import data_type_of, section
 from weaviate._core.objects import ObjectContent
+from weaviate._objects.tenant_list import TenantPager
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write.imported_rows import changed_properties
-from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
 from weaviate.files.import_report import CompactCounter, Note
 from weaviate.files.plan.content_uuids import FormerUuid, with_saved_cells

@@ -29,10 +29,10 @@ from weaviate._core.objects import (
     vectors_in,
     vectors_of,
 )
+from weaviate._gaps.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes
 from weaviate._given.typed_objects import typed_object
 from weaviate._server.patience import may_pass
 from weaviate.connect.encoding import encode_json
-from weaviate.data.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes
 from weaviate.files.import_report import ROW_ERRORS, Note
 from weaviate.files.rows import SURVEYED_ROWS
 

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.terminal import progress_bar
 from weaviate._given.object_kinds import traits_of
 from weaviate._given.typed_objects import model_of
+from weaviate._objects.queued_writes import uuid_in
 from weaviate._write import rules
 from weaviate._write.marks import READ, marks_of_many
-from weaviate.data.queued_writes import uuid_in
 from weaviate.files.import_report import ROW_ERRORS
 from weaviate.files.rows import Part, detached
 from weaviate.files.steps.destination import Destination, ReadPart

@@ -22,10 +22,10 @@ from weaviate._core.definitions import (
     without_dropped_vectors,
 )
 from weaviate._core.objects import ObjectContent, differences, vectors_of
+from weaviate._objects.object_messages import has_large_integers
 from weaviate._server.catalog import ClassNotLoadedError
 from weaviate._server.declared_vectors import with_vector
 from weaviate.connect.encoding import encode_json
-from weaviate.data.object_messages import has_large_integers
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import ROW_ERRORS, CompactCounter
 from weaviate.files.rows import PART_BYTES, SURVEYED_ROWS

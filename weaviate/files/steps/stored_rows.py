@@ -28,12 +28,12 @@ from weaviate._core.error_causes import Cause, cause_of
 from weaviate._core.objects import vector_column, vectors_in, vectors_of
 from weaviate._core.uuids import PackedUuids, is_uuid, read_uuid
 from weaviate._given.typed_objects import read_uuid_of
+from weaviate._objects.expired_objects import ExpiringClass
+from weaviate._objects.tenant_list import TenantPager
 from weaviate._server.catalog import when_loaded
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write import marks, rules
 from weaviate._write.imported_rows import ImportedRow, given_fields, lacking_fields, unreadable
-from weaviate.data.expired_objects import ExpiringClass
-from weaviate.data.tenant_list import TenantPager
 from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
 from weaviate.files.plan.import_plan import DUMPED_UUID
 from weaviate.files.rows import PART_BYTES, SURVEYED_ROWS, size_of

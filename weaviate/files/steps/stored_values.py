@@ -18,12 +18,12 @@ from weaviate._core.definitions import (
     without_dropped_vectors,
 )
 from weaviate._core.objects import without_nulls
+from weaviate._objects.arrow_columns import ArrowColumns
+from weaviate._objects.object_messages import search_objects
 from weaviate._query.all_properties import selection_of
 from weaviate._query.stages import QueryApi
 from weaviate.connect.flow import concurrently
 from weaviate.connect.message_api import RefusedCall
-from weaviate.data.arrow_columns import ArrowColumns
-from weaviate.data.object_messages import search_objects
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.steps.reused_vectors import in_pages
 from weaviate.files.steps.uuid_look_up import is_unanswerable

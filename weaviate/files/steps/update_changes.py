@@ -35,11 +35,11 @@ from weaviate._given.object_tenants import check_tenant, tenant_of
 from weaviate._given.typed_checks import check_declared
 from weaviate._given.typed_objects import Sent, model_of, whole_values
 from weaviate._given.user_models import is_pydantic, model_properties
+from weaviate._objects import objects
+from weaviate._objects.expired_objects import ExpiringClass
+from weaviate._objects.kept_vectors import KeptVectors
 from weaviate._server.catalog import ClassLookUp
 from weaviate._server.embed import single_embeds, text_name, text_names
-from weaviate.data import objects
-from weaviate.data.expired_objects import ExpiringClass
-from weaviate.data.kept_vectors import KeptVectors
 from weaviate.files.import_report import ROW_ERRORS, Note
 from weaviate.files.options.given_vectors import text_column
 from weaviate.files.rows import detached

@@ -21,6 +21,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._core.arguments import batched
 from weaviate._core.definitions import ABOUT, replication_factor
+from weaviate._objects.expired_objects import ExpiringClass
 from weaviate._server.catalog import check_loaded, is_loading, when_loaded
 from weaviate._server.error_texts import EXISTS, has_no_replicas, is_tenant_missing
 from weaviate._server.listed_vectors import ListedVectors
@@ -31,7 +32,6 @@ from weaviate._server.shard_check import ShardCheck
 from weaviate.connect import operations
 from weaviate.connect.flow import concurrently
 from weaviate.connect.operations import expect
-from weaviate.data.expired_objects import ExpiringClass
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
     UnexpectedStatusCodeException,
@@ -319,7 +319,7 @@ class UuidLookUp:
     def _dry_run(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str] | None]:
         """Return the uuids that the dry run of a batch delete matches, or None if a read-only shard hides them."""
         from weaviate._query.conditions import by_uuids
-        from weaviate.data.reconciliation import matches_on_replicas
+        from weaviate._scan.reconciliation import matches_on_replicas
 
         check_version(name, self._connection.server_version)
         level = self._level or "QUORUM"

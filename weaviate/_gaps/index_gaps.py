@@ -1,0 +1,272 @@
+"""Find the objects that a vector index lacks, because the connection of their write was closed.
+
+The server stores such an object, skips its index, and later ignores every write that has the same vectors:
+https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_objects.go#L270-L275
+
+A *gap* is a stored object that an index does not have at all. The cut also leaves the few objects that the index was
+linking at that moment without their links. `index_searches` has the searches that show both.
+
+Nothing here writes. `weaviate.batch._engine.row_rewrites` closes gaps with a call's own rows, and `index_repair` with
+patches.
+"""
+
+from __future__ import annotations
+
+import logging
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
+
+from weaviate._core.arguments import batched
+from weaviate._core.definitions import (
+    expiry_filter,
+    has_several_shards,
+    replication_factor,
+)
+from weaviate._core.terminal import progress_bar
+from weaviate._gaps.index_queue import IndexQueue, UnconfirmedGapsError
+from weaviate._server.schema_calls import read_class
+from weaviate.connect.flow import Pause
+from weaviate.connect.retry import RetryPolicy
+from weaviate.exceptions import WeaviateBaseError
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+    from contextlib import AbstractContextManager
+
+    from weaviate._gaps.index_searches import ClassSearches, VectorIndex
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+    ConnectionT = TypeVar("ConnectionT", bound=BaseConnection)
+
+T = TypeVar("T")
+
+Occasion: TypeAlias = Literal["import", "job", "call"]
+"""Who checks: an import or a batch, `copy` or a migration, or `schema.repair_index`."""
+
+CHECK_ERRORS = (WeaviateBaseError, KeyError, TypeError, ValueError)
+"""The errors of a check that gets no answer, or an unexpected one."""
+
+_UUIDS_PER_ROUND = 20_000
+
+_SHORT_SECONDS = 10.0
+"""The least read timeout of a repair that nobody has asked for."""
+
+_POLL_SECONDS = 1.0
+
+_QUIET_SECONDS = 5.0
+"""How long objects must stay missing if the client has seen no cut. Their request may wait behind others."""
+
+ON_ISLAND = "it is stored, but a cut has parted it from the rest of an hnsw graph. Rebuild the index"
+_LOG = logging.getLogger("weaviate")
+
+
+def may_have_gaps(connection: BaseConnection) -> bool:
+    """Return False for local mode, which stores an object and its vector in one step."""
+    return not connection.apis.is_local_mode
+
+
+def checks_indexes(connection: BaseConnection) -> bool:
+    """Return True if the client may check indexes unasked: on a real server, with the workarounds on."""
+    return connection.repairs and may_have_gaps(connection)
+
+
+def checking_connection(connection: ConnectionT) -> ConnectionT:
+    """Return a connection for a check that gives up at its first error. A short timeout must not cut off its writes."""
+    timeouts = replace(connection.timeouts, read=max(connection.timeouts.read, _SHORT_SECONDS))
+    return connection.with_options(timeouts=timeouts, retry=RetryPolicy(None))
+
+
+def repair_call(name: str, tenant: str | None) -> str:
+    """Return the call that closes the gaps of a class or tenant, as a user types it."""
+    arguments = repr(name) if tenant is None else f"{name!r}, tenant={tenant!r}"
+    return f"schema.repair_index({arguments})"
+
+
+def log_gaps(name: str, tenant: str | None, cause: str, level: int = logging.WARNING) -> None:
+    """Log that a class may have gaps, and how to close them."""
+    _LOG.log(level, "Vector searches may miss objects of %s: call %s. %s", name, repair_call(name, tenant), cause)
+
+
+def _once(attempt: Callable[[], Flow[T]]) -> Flow[T]:
+    return attempt()
+
+
+class IndexGaps:
+    """Checks the vector and geo indexes of one class or tenant. Each method raises one of `CHECK_ERRORS` if it fails.
+
+    `definition` saves the lookup of the class. `run` gets a function for each request, and may retry it.
+    """
+
+    def __init__(
+        self,
+        connection: BaseConnection,
+        name: str,
+        tenant: str | None,
+        occasion: Occasion,
+        *,
+        definition: JsonObject | None = None,
+        run: Callable[[Callable[[], Flow[Any]]], Flow[Any]] | None = None,
+    ) -> None:
+        self._connection = connection
+        self._name = name
+        self._tenant = tenant
+        self._occasion = occasion
+        self._run = run or _once
+        self._definition: JsonObject = definition or {}
+        self._searches: ClassSearches
+        self._queue: IndexQueue
+        self._indexes: list[VectorIndex] | None = None
+
+    @property
+    def class_name(self) -> str:
+        """The name of the class. After the first check, it is no alias."""
+        return self._name
+
+    def indexes(self) -> Flow[list[VectorIndex]]:
+        """Return the indexes to check.
+
+        Only `repair_index` checks replicas. A cut does not reach their writes, and one that lags would look like a gap.
+        """
+        from weaviate._gaps.index_searches import ClassSearches, indexes_of  # it loads graphql-core
+
+        if self._indexes is None:
+            definition = self._definition = self._definition or (yield from self._run(partial(read_class, self._name)))
+            self._name = definition["class"]  # an alias may move
+            # Filters rightly miss the rows of an import that have failed, and objects that have expired.
+            doubts_filter = self._occasion != "import" and not expiry_filter(definition)
+            self._searches = ClassSearches(
+                self._connection, self._name, self._tenant, self._run, doubts_filter=doubts_filter
+            )
+            may_wait = self._occasion != "import"
+            self._queue = IndexQueue(self._name, self._tenant, self._connection.clock, self._run, may_wait=may_wait)
+            is_checked = self._occasion == "call" or replication_factor(definition) == 1
+            self._indexes = indexes_of(definition, self._searches) if is_checked else []
+        return self._indexes
+
+    def has_any(self, uuids: Sequence[str], vectors: JsonObject) -> Flow[bool]:
+        """Return True if an index seems to lack one of the objects. Another program's request can make it seem so.
+
+        The objects need not exist. `vectors` has any values of their vectors by name, which saves reading one.
+        """
+        for index in (yield from self.indexes()):
+            if index.filter_shows_gaps and (yield from index.lacks_any(uuids, vectors.get(index.name))):
+                with suppress(UnconfirmedGapsError):
+                    yield from self._queue.wait()
+                return True
+        return False
+
+    def has_all(self, uuids: Sequence[str], vector: Any) -> Flow[bool]:
+        """Return True if all these objects have the only vector of their class, and its index has them.
+
+        `vector` is any value of it. False proves nothing.
+        """
+        shown = [index for index in (yield from self.indexes()) if index.filter_shows_gaps]
+        return len(shown) == 1 and (yield from shown[0].has_all(uuids, vector))
+
+    def shows_all(self, uuids: Sequence[str]) -> Flow[bool]:
+        """Return True if one search of each index finds these few stored objects. False proves nothing."""
+        for index in (yield from self.indexes()):
+            if index.filter_shows_gaps and not (yield from index.shows_all(uuids)):
+                return False
+        return True
+
+    def find(self, uuids: Collection[str], *, were_cut: bool = False) -> Flow[list[str]]:
+        """Return those of the stored objects that an index lacks.
+
+        An index that needs a search for each object is checked only for objects that `were_cut`, and by `repair_index`.
+        """
+        return missing_from_any((yield from self._find_by_index(uuids, were_cut=were_cut)))
+
+    def with_neighbors(self, missing: Sequence[str], uuids: Collection[str]) -> Flow[list[str]]:
+        """Return the gaps `missing`, and those of `uuids` that the same cut may have left without their links.
+
+        These are the other objects of their requests, unless somebody has written them since.
+        """
+        if not (missing and any(index.is_graph for index in (yield from self.indexes()))):
+            return list(missing)
+        cut_times = set((yield from self._searches.update_times(missing)).values())
+        neighbors: list[str] = []
+        for some in batched(uuids, _UUIDS_PER_ROUND):
+            times = yield from self._searches.update_times(some)
+            neighbors += [uuid for uuid, time in times.items() if time in cut_times]
+        return list(dict.fromkeys([*neighbors, *missing]))
+
+    def probe(self, uuids: Sequence[str]) -> Flow[tuple[set[str], set[str]]]:
+        """Search for each object in each graph. Return those that are missed, and the members of the islands met."""
+        missed: set[str] = set()
+        stranded: set[str] = set()
+        for index in self._probed_graphs((yield from self.indexes())):
+            yield from self._queue.wait()
+            yield from index.find_mainland(uuids)
+            probes = yield from index.probe_after_cut(uuids)
+            missed.update(uuid for uuid, probe in probes.items() if probe.is_missed)
+            stranded.update(member for probe in probes.values() for member in probe.island)
+        return missed, stranded
+
+    def stranded(self, uuids: Sequence[str]) -> Flow[set[str]]:
+        """Return only the second result of `probe`. That is much faster if many of the objects are gaps."""
+        stranded: set[str] = set()
+        for index in self._probed_graphs((yield from self.indexes())):
+            yield from self._queue.wait()
+            stranded |= yield from index.islands_near(uuids)
+        return stranded
+
+    def _probed_graphs(self, indexes: Iterable[VectorIndex]) -> list[VectorIndex]:
+        """Return the graphs in which a probe is safe. With several shards, the results of the others hide an island."""
+        if self._tenant is None and has_several_shards(self._definition):
+            return []
+        return [index for index in indexes if index.is_graph]
+
+    def _find_by_index(self, uuids: Collection[str], *, were_cut: bool) -> Flow[dict[VectorIndex, list[str]]]:
+        gaps: dict[VectorIndex, list[str]] = {}
+        if not uuids:
+            return gaps
+        for index in (yield from self.indexes()):
+            if index.filter_shows_gaps or were_cut or self._occasion == "call":
+                gaps[index] = yield from self._find_gaps(index, uuids, _POLL_SECONDS if were_cut else _QUIET_SECONDS)
+        return gaps
+
+    def _find_gaps(self, index: VectorIndex, uuids: Collection[str], quiet_seconds: float) -> Flow[list[str]]:
+        missing: list[str] = []
+        with self._bar("Checking", len(uuids)) as advance:
+            for some in batched(uuids, _UUIDS_PER_ROUND if index.filter_shows_gaps else self._searches.most):
+                found = yield from index.missing(some)
+                if found and not missing:
+                    yield from self._queue.wait(index, found)  # an import that can't wait saves the other pages
+                missing += found
+                advance(len(some))
+        return (yield from self._confirmed(index, list(dict.fromkeys(missing)), quiet_seconds))
+
+    def _still_missing(self, index: VectorIndex, uuids: Sequence[str]) -> Flow[list[str]]:
+        """Return the objects that an index lacks although they were just written again."""
+        return (yield from self._confirmed(index, (yield from index.missing(uuids)), _POLL_SECONDS))
+
+    def _confirmed(self, index: VectorIndex, missing: list[str], quiet_seconds: float) -> Flow[list[str]]:
+        """Return the objects that stay missing while nothing is queued, and while the index takes none of them.
+
+        The objects of another request look missing too, between their storing and their indexing. A busy writer's
+        can do so at each look, but their update time changes.
+        """
+        while missing:
+            yield from self._queue.wait(index, missing)
+            first_times = yield from self._searches.update_times(missing)
+            yield Pause(quiet_seconds)
+            before = len(missing)
+            missing = yield from index.missing(missing)
+            times = yield from self._searches.update_times(missing)
+            missing = [uuid for uuid in missing if times.get(uuid) == first_times.get(uuid)]
+            if len(missing) == before and (yield from self._queue.is_empty()):
+                break
+        return missing
+
+    def _bar(self, verb: str, total: int) -> AbstractContextManager[Callable[[int], None]]:
+        return progress_bar(f"{verb} {self._name}", total, wanted=None if total and self._occasion == "call" else False)
+
+
+def missing_from_any(gaps: Mapping[VectorIndex, Sequence[str]]) -> list[str]:
+    """Return the uuids that at least one index lacks, each once."""
+    return list(dict.fromkeys(uuid for each in gaps.values() for uuid in each))

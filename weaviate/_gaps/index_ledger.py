@@ -1,0 +1,183 @@
+"""The objects that an import or an update has written, and the two steps by which it keeps them searchable.
+
+The job ends with a flush, so that a later crash of the server loses none of their vectors. If the server was away
+during the job, it may have crashed before that, so the job also checks the indexes. It no longer has its rows by then,
+and can only name the repair.
+"""
+
+from __future__ import annotations
+
+import pickle
+import weakref
+from collections import defaultdict
+from contextlib import suppress
+from functools import partial
+from tempfile import TemporaryFile
+from typing import IO, TYPE_CHECKING, TypeAlias, TypeVar
+
+from weaviate._core.arguments import count_text
+from weaviate._core.definitions import replication_factor
+from weaviate._core.server_faults import FLUSH_NEEDS_MATCH
+from weaviate._core.uuids import PackedUuids
+from weaviate._gaps.index_flush import flush_after_error, flush_indexes, prepare_flush, try_to_flush
+from weaviate._gaps.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, log_gaps, repair_call
+from weaviate._server.patience import Patience
+from weaviate._server.schema_calls import read_class
+from weaviate.connect.flow import Pause
+from weaviate.exceptions import WeaviateBaseError
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Iterator
+
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+T = TypeVar("T")
+
+_Part: TypeAlias = dict[str, dict[str | None, PackedUuids]]
+"""Uuids by class and tenant."""
+
+_UUIDS_IN_MEMORY = 250_000
+"""They take 4 MB. Earlier ones wait in a temporary file."""
+
+_RETRIES = 2
+
+_SHORTEST_LAG, _LONGEST_LAG = 0.2, 5.0
+"""The bounds in seconds of the wait for a slow replica, which is twice as long as the last request."""
+
+
+class IndexLedger:
+    """The uuids that one job has written. `job` names it in messages, as in "the import"."""
+
+    def __init__(self, connection: BaseConnection, job: str) -> None:
+        self._connection = connection
+        self._job = job
+        self._outages = connection.outages.count
+        self._definitions: dict[str, JsonObject | None] = {}
+        self._recent: _Part = {}
+        self._count = 0
+        self._file: IO[bytes] | None = None
+        self._offsets: list[int] = []
+        self._is_finished = False
+
+    def __bool__(self) -> bool:
+        return bool(self._definitions)
+
+    def note(self, name: str, tenant: str | None, definition: JsonObject | None, uuids: Collection[str]) -> None:
+        """Record objects of a class. `definition` is the class as the job has read it from the server, or None."""
+        if not (uuids and checks_indexes(self._connection)):
+            return
+        name = (definition or {}).get("class", name)
+        self._definitions[name] = definition
+        tenants = self._recent.setdefault(name, {})
+        if tenant not in tenants:
+            tenants[tenant] = PackedUuids()
+        with suppress(TypeError, ValueError):  # a row with an invalid uuid fails
+            tenants[tenant].extend(uuids)
+        self._count += len(uuids)
+        if self._count >= _UUIDS_IN_MEMORY:
+            self._move_to_file()
+
+    def _move_to_file(self) -> None:
+        self._count = 0
+        with suppress(OSError):  # without room for a file, the uuids stay in memory
+            if self._file is None:
+                self._file = TemporaryFile(buffering=0)  # noqa: SIM115 - closed with the ledger
+                weakref.finalize(self, self._file.close)
+            offset = self._file.tell()
+            data = pickle.dumps(self._recent)
+            if self._file.write(data) == len(data):
+                self._offsets.append(offset)
+                self._recent = {}
+
+    def _parts(self) -> Iterator[_Part]:
+        yield self._recent
+        if self._file is not None:
+            for offset in self._offsets:
+                self._file.seek(offset)
+                yield pickle.load(self._file)  # noqa: S301 - written by `_move_to_file`
+
+    def prepare_finish(self, level: str | None) -> Flow[None]:
+        """Save `finish` a round trip. Run this on a `hurried_connection`, while the last rows are in flight."""
+        for name, written in list(self._recent.items())[:1]:
+            if self._definitions[name]:  # otherwise, these rows may have yet to create the class
+                yield from prepare_flush(self._connection, name, next(iter(written)), level)
+
+    def finish(self, level: str | None, request_seconds: float = 0.0, *, flushes: bool = True) -> Flow[None]:
+        """Flush the indexes. If the server was away, raise for the objects that an index lacks.
+
+        Run this on a `checking_connection`. `level` is the consistency level of the job, and `request_seconds` the
+        duration of its last batch.
+        """
+        self._is_finished = True
+        if flushes:
+            yield from self._wait_for_replicas(level, request_seconds)
+        is_flushed = not flushes or all((yield from self._flush(try_to_flush, level)))
+        if is_flushed and self._connection.outages.count == self._outages:
+            return
+        problems = yield from self._check()
+        if not is_flushed:
+            yield from self._flush(try_to_flush, level)
+        if problems:
+            raise WeaviateBaseError(f"All rows are sent, but {'. And '.join(problems)}")
+
+    def finish_after(self, error: BaseException, level: str | None, request_seconds: float = 0.0) -> Flow[None]:
+        """Flush what a job has stored before it ends with `error`. Run this on a `hurried_connection`."""
+        if not self._is_finished:
+            flush = self._flush_until_failure(level, request_seconds)
+            yield from flush_after_error(self._connection, error, self._outages, flush)
+
+    def _flush_until_failure(self, level: str | None, request_seconds: float) -> Flow[None]:
+        yield from self._wait_for_replicas(level, request_seconds)
+        yield from self._flush(flush_indexes, level)
+
+    def _wait_for_replicas(self, level: str | None, request_seconds: float) -> Flow[None]:
+        """Below ALL, a write is acknowledged while a replica still indexes it. No request shows when that ends."""
+        if level != "ALL" and (yield from self._has_replicas()):
+            yield Pause(min(max(2 * request_seconds, _SHORTEST_LAG), _LONGEST_LAG))
+
+    def _has_replicas(self) -> Flow[bool]:
+        """Return True if a class has replicas. Read the classes that the job has created, for the server's defaults."""
+        for name, definition in self._definitions.items():
+            if definition is None and FLUSH_NEEDS_MATCH.is_in(self._connection.apis.release):
+                with suppress(WeaviateBaseError):
+                    self._definitions[name] = yield from read_class(name)
+        return any(replication_factor(definition or {}) > 1 for definition in self._definitions.values())
+
+    def _flush(self, flush_class: Callable[..., Flow[T]], level: str | None) -> Flow[list[T]]:
+        """Call `flush_indexes` or `try_to_flush` for each class, and return the results."""
+        results: list[T] = []
+        for part in self._parts():
+            for name, written in part.items():
+                result = yield from flush_class(self._connection, name, written, level, self._definitions[name])
+                results.append(result)
+        return results
+
+    def _check(self) -> Flow[list[str]]:
+        """Return a sentence for each class or tenant whose indexes lack objects. Wait for a restart."""
+        patience = Patience(self._connection, self._job)
+        counts = defaultdict[tuple[str, str | None], int](int)
+        examples: dict[tuple[str, str | None], str] = {}
+        for part in self._parts():
+            for name, written in part.items():
+                for tenant, uuids in written.items():
+                    if missing := (yield from self._find_gaps(name, tenant, uuids, patience)):
+                        counts[name, tenant] += len(missing)
+                        examples.setdefault((name, tenant), missing[0])
+        return [
+            f"vector searches miss {count_text(count)} of {name}, such as {examples[name, tenant]}, "
+            f"because the server crashed during {self._job}: call {repair_call(name, tenant)}"
+            for (name, tenant), count in counts.items()
+        ]
+
+    def _find_gaps(self, name: str, tenant: str | None, uuids: PackedUuids, patience: Patience) -> Flow[list[str]]:
+        """Return the objects that an index lacks. A failed check is only logged, because most restarts are clean."""
+        run = partial(patience.retry_flow, class_name=name, retries=_RETRIES)
+        gaps = IndexGaps(self._connection, name, tenant, "job", definition=self._definitions[name], run=run)
+        try:
+            return (yield from gaps.find(uuids))
+        except CHECK_ERRORS as error:
+            cause = f"The server was away during {self._job}, and the check of the vector index failed: {error}"
+            log_gaps(name, tenant, cause)
+            return []

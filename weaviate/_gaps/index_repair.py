@@ -1,0 +1,265 @@
+"""Close the gaps of an index by patching stored objects. See `index_gaps`.
+
+The server has no conditional write, so a patch can put an older vector under another program's newer text. Therefore
+only `schema.repair_index` patches, and a migration in its private copy, to which no other program writes.
+"""
+
+from __future__ import annotations
+
+import logging
+from functools import partial
+from itertools import islice
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from weaviate._core.arguments import batched, count_text
+from weaviate._core.definitions import module_of, section, vectors_by_name, without_dropped_vectors
+from weaviate._core.objects import ObjectContent, vector_fields, writable_vectors
+from weaviate._core.terminal import progress_bar
+from weaviate._core.uuids import PackedUuids
+from weaviate._gaps.index_flush import try_to_flush
+from weaviate._gaps.index_gaps import ON_ISLAND, IndexGaps, missing_from_any
+from weaviate._gaps.index_nudges import harm_of_nudge, nudged
+from weaviate._scan.object_reader import ObjectReader
+from weaviate._server.objects import get_object
+from weaviate._server.patience import Patience
+from weaviate.connect import operations
+from weaviate.connect.flow import concurrently
+from weaviate.connect.operations import expect
+from weaviate.exceptions import WeaviateBaseError
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Iterable, Sequence
+
+    from weaviate._gaps.index_gaps import Occasion
+    from weaviate._gaps.index_searches import VectorIndex
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+T = TypeVar("T")
+
+_REPAIRS_PER_ROUND = 20
+_REPAIRS_AT_ONCE = 4
+
+_ISLAND_ROUNDS = 8
+"""An object that is written again can join what is left of its island. Each round leaves a small part of it."""
+
+_UNREPAIRED = "it is stored, but a vector index lacks it, and writing it again does not repair that"
+_RACED = "another program changed it during the repair, which may have undone its new vector. Write it again"
+_LOG = logging.getLogger("weaviate")
+
+
+class IndexRepair(IndexGaps):
+    """Checks and repairs the indexes of one class or tenant. `level` is the consistency level of the patches."""
+
+    def __init__(
+        self,
+        connection: BaseConnection,
+        name: str,
+        tenant: str | None,
+        occasion: Occasion,
+        *,
+        level: str | None = None,
+        run: Callable[[Callable[[], Flow[Any]]], Flow[Any]] | None = None,
+    ) -> None:
+        super().__init__(connection, name, tenant, occasion, run=run)
+        self._level = level
+        self.rewritten: dict[str, None] = {}
+        """The uuids of all objects that were written again, also by a repair that has failed."""
+
+    def repair(self, uuids: Collection[str], *, were_cut: bool = False) -> Flow[dict[str, str]]:
+        """Repair the objects that `find` returns, and return the reason for each that stays out of an index."""
+        gaps = yield from self._find_by_index(uuids, were_cut=were_cut)
+        missing = missing_from_any(gaps)
+        before = len(self.rewritten)
+        failed: dict[str, str] = {}
+        if missing:
+            # The graphs come first, because the gaps would join their islands.
+            failed |= yield from self._repair_graphs(gaps, missing, uuids)
+            failed |= yield from self._close_gaps(gaps, missing)
+        elif self._occasion == "call":
+            failed |= yield from self._repair_last_request(gaps, uuids)
+        if repaired := sum(uuid not in failed for uuid in islice(self.rewritten, before, None)):
+            _LOG.warning("%s: repaired %s that a vector index lacked", self._name, count_text(repaired))
+        return failed
+
+    def _close_gaps(self, gaps: dict[VectorIndex, list[str]], missing: list[str]) -> Flow[dict[str, str]]:
+        """Write the objects again, and check the result. A restart can cut off a repair too, so each gets two tries."""
+        failed: dict[str, str] = {}
+        for _ in range(2):
+            failed |= yield from self._rewrite_all(missing)
+            for index, uuids in gaps.items():
+                gaps[index] = yield from self._still_missing(index, [uuid for uuid in uuids if uuid not in failed])
+            missing = missing_from_any(gaps)
+        # A patch that has succeeded puts a place into its index. Among many equal places, no search reaches some.
+        lacking = {index: uuids for index, uuids in gaps.items() if index.proves_gaps}
+        return failed | dict.fromkeys(missing_from_any(lacking), _UNREPAIRED)
+
+    # Nodes without links
+
+    def _repair_graphs(
+        self, gaps: dict[VectorIndex, list[str]], missing: list[str], uuids: Collection[str]
+    ) -> Flow[dict[str, str]]:
+        """Probe the other objects of the requests that have left the gaps, and repair those that a search misses."""
+        graphs = self._probed_graphs(gaps)
+        if not graphs:
+            return {}
+        suspects = yield from self.with_neighbors(missing, uuids)
+        failed: dict[str, str] = {}
+        for index in graphs:
+            lacking = set(gaps[index])
+            if self._occasion == "call":
+                yield from index.unreached(uuids)
+            yield from index.find_mainland(gaps[index])
+            failed |= yield from self._repair_graph(index, [uuid for uuid in suspects if uuid not in lacking], uuids)
+        return failed
+
+    def _repair_last_request(self, indexes: Iterable[VectorIndex], uuids: Collection[str]) -> Flow[dict[str, str]]:
+        """Repair the newest objects of a small class that a search misses, although no gap points to them.
+
+        A crash can end the log of a graph between its last nodes and their links.
+        """
+        failed: dict[str, str] = {}
+        for index in self._probed_graphs(indexes):
+            if unreached := (yield from index.unreached(uuids)):
+                times = yield from self._searches.update_times(list(uuids))
+                latest = max(times.values(), key=lambda time: int(str(time)), default=None)
+                suspects = [uuid for uuid in unreached if times.get(uuid) == latest]
+                failed |= yield from self._repair_graph(index, suspects, uuids)
+        return failed
+
+    def _repair_graph(self, index: VectorIndex, suspects: list[str], uuids: Collection[str]) -> Flow[dict[str, str]]:
+        """Write the islands and the objects that a probe misses again, until no probe ends on an island."""
+        for _ in range(_ISLAND_ROUNDS):
+            probes = yield from index.probe_after_cut(suspects)
+            missed = [uuid for uuid, probe in probes.items() if probe.is_missed]
+            stranded = [uuid for uuid, probe in probes.items() if probe.island]
+            island = {member for probe in probes.values() for member in probe.island}
+            # A migration tracks the update times of its page, so it must not write any other object.
+            if self._occasion == "job" and not island.issubset(uuids):
+                return dict.fromkeys(sorted(island.intersection(uuids)), ON_ISLAND)
+            # The node that has begun an island is a suspect. Once it is gone, the others can leave.
+            members = sorted(island, key=lambda member: member not in probes)
+            failed = yield from self._rewrite_all(list(dict.fromkeys(members + missed)))
+            if failed or not island:
+                return failed
+            yield from self._queue.wait()
+            suspects = list(dict.fromkeys(members + missed + stranded))
+        probes = yield from index.probe_after_cut(suspects)
+        return {member: ON_ISLAND for probe in probes.values() for member in probe.island}
+
+    # Writes
+
+    def _rewrite_all(self, uuids: Sequence[str]) -> Flow[dict[str, str]]:
+        """Write objects again, and return the reason for each failure.
+
+        Unless the user has asked for the repair, give up after a round in which all have failed.
+        """
+        failed: dict[str, str] = {}
+        with self._bar("Repairing", len(uuids)) as advance:
+            for number, some in enumerate(batched(uuids, _REPAIRS_PER_ROUND), 1):
+                reasons = yield from concurrently([self._rewrite(uuid) for uuid in some], _REPAIRS_AT_ONCE)
+                failures = {uuid: reason for uuid, reason in zip(some, reasons, strict=True) if reason}
+                failed |= failures
+                if len(failures) == len(some) and self._occasion != "call":
+                    return failed | dict.fromkeys(uuids[number * _REPAIRS_PER_ROUND :], failures[some[0]])
+                advance(len(some))
+        return failed
+
+    def _rewrite(self, uuid: str) -> Flow[str | None]:
+        """Nudge an object, and restore it. Return the reason if that fails.
+
+        Patches leave the other values and the references alone, and create no object that was deleted meanwhile. They
+        undo a vector that another program writes after the read, which shows only if it changes a property too.
+        """
+        try:
+            before = yield from self._read(uuid)
+            changed = before and nudged(before)
+            if not (before and changed):
+                return None
+            if harm := self._harm_of_rewrite(before.vectors.keys()):
+                return f"{_UNREPAIRED}. {harm}"
+            self.rewritten[uuid] = None
+            yield from self._change_and_restore(uuid, _patch_from(before, changed), _patch_from(changed, before))
+            after = yield from self._read(uuid)
+        except WeaviateBaseError as error:
+            return f"{_UNREPAIRED}. The repair failed: {error}"
+        return _RACED if after and after.properties != before.properties else None
+
+    def _read(self, uuid: str) -> Flow[ObjectContent | None]:
+        read = partial(
+            get_object, uuid, self._name, include="vector", consistency_level=self._level, tenant=self._tenant
+        )
+        stored: JsonObject | None = yield from self._run(read)
+        return (
+            ObjectContent(section(stored, "properties"), writable_vectors(stored, self._definition)) if stored else None
+        )
+
+    def _harm_of_rewrite(self, names: Collection[str]) -> str | None:
+        """Return the reason not to write an object that has the vectors with these names, or None."""
+        declared = vectors_by_name(without_dropped_vectors(self._definition))
+        if any(module_of(settings) != "none" and name not in names for name, settings in declared.items()):
+            return "A repair would pay for the embedding that it lacks"
+        return harm_of_nudge(self._definition, names, self._connection.apis.release)
+
+    def _change_and_restore(self, uuid: str, change: JsonObject, original: JsonObject) -> Flow[None]:
+        restore = partial(self._patch, uuid, original)
+        try:
+            yield from self._run(partial(self._patch, uuid, change))
+        except WeaviateBaseError as error:
+            if getattr(error, "status_code", None) != 403:  # any other failed patch may have been stored
+                yield from self._run(restore)
+            raise
+        yield from self._run(restore)
+
+    def _patch(self, uuid: str, fields: JsonObject) -> Flow[None]:
+        body: JsonObject = {"class": self._name, "id": uuid, **fields}
+        if self._tenant is not None:
+            body["tenant"] = self._tenant
+        patch = operations.objects_class_patch.build(self._name, uuid, body=body, consistency_level=self._level)
+        expect((yield patch), "Repair object", 204, 404)
+
+
+def _patch_from(old: ObjectContent, new: ObjectContent) -> JsonObject:
+    """Return the fields of a patch: the properties that differ, and all vectors, so that none is computed again."""
+    properties = {name: value for name, value in new.properties.items() if value != old.properties[name]}
+    return {"properties": properties, **vector_fields(new.vectors)}
+
+
+def first_failure(failed: dict[str, str]) -> str:
+    """Return a sentence for the result of `IndexRepair.repair`, which must not be empty."""
+    uuid, reason = next(iter(failed.items()))
+    return f"{count_text(len(failed))} could not be repaired. The first is {uuid}: {reason}"
+
+
+def repair_class(connection: BaseConnection, name: str, tenant: str | None) -> Flow[list[str]]:
+    """Repair all objects of a class or tenant that an index lacks, and return their uuids."""
+    patience = Patience(connection, "the repair", needs_response=True)
+    reader = ObjectReader(
+        connection,
+        name,
+        where=None,
+        exact=False,
+        tenant=tenant,
+        consistency_level=None,
+        batch_size="auto",
+        properties=[],
+        patience=patience,
+    )
+    reader.read_only_uuids()
+
+    def run(attempt: Callable[[], Flow[T]]) -> Flow[T]:
+        return patience.retry_flow(partial(reader.shards.read, attempt), name)
+
+    repair = IndexRepair(connection, name, tenant, "call", run=run)
+    has_indexes = (yield from repair.indexes()) and not connection.apis.is_local_mode
+    uuids = PackedUuids()
+    with progress_bar(f"Listing {name}", None, wanted=None) as advance:
+        while (page := (yield from reader.next_page())) and has_indexes:  # the first page raises for a wrong tenant
+            uuids.extend([item["id"] for item in page])
+            advance(len(page))
+    if failed := (yield from repair.repair(uuids)):
+        raise WeaviateBaseError(f"Repair the vector index of {name}: {first_failure(failed)}")
+    if repair.rewritten:
+        yield from try_to_flush(connection, repair.class_name, {tenant: repair.rewritten})
+    return list(repair.rewritten)

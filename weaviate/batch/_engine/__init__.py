@@ -1,0 +1,1 @@
+"""The engine of batches: blocks, the queue, and the delivery of items. Start with `engine.py`."""
