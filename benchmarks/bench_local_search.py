@@ -20,7 +20,7 @@ from functools import partial
 from importlib import import_module
 from importlib.util import find_spec
 from statistics import median
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 import weaviate
 from benchmarks.harness import print_table
@@ -29,8 +29,8 @@ from benchmarks.local_library import ONE_THREAD
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
 
-Row: TypeAlias = dict[str, Any]
-Searches: TypeAlias = "dict[str, Callable[[Row], list[Any]]]"
+type Row = dict[str, Any]
+type Searches = dict[str, Callable[[Row], list[Any]]]
 DIMENSIONS, WORDS, BLOCK, QUERIES = 384, 50_000, 1000, 11
 CATEGORIES = ("Books", "Films", "Games", "Music", "Tools")
 SORTS = {

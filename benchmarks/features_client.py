@@ -30,13 +30,13 @@ from hashlib import shake_128
 from importlib import import_module
 from inspect import isawaitable
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import UUID, uuid4
 
 if TYPE_CHECKING:
     from collections.abc import Coroutine, Generator, Iterable, Sequence, Sized
 
-Row: TypeAlias = dict[str, Any]
+type Row = dict[str, Any]
 
 DICTS, TYPED, ASYNCIO = WAYS = "dicts", "typed", "asyncio"
 """The blocking client with dicts, the blocking client with typed classes, and asyncio with typed classes."""

@@ -8,14 +8,15 @@ import ssl
 import struct
 import threading
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 from tests.support.paths import ROOT
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
 
-    Behaviour: TypeAlias = Callable[["Exchange"], bool]
+
+type Behaviour = Callable[[Exchange], bool]
 
 CERTIFICATES = ROOT / "tests" / "unit" / "connect" / "certificates"
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 import random
 from contextlib import contextmanager, suppress
 from functools import partial
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from weaviate.local.http_server import HttpServer
 
@@ -18,7 +18,6 @@ if TYPE_CHECKING:
 
     from weaviate.connect.transport import Request, Response
 
-T = TypeVar("T")
 
 _PORTS = range(28_400, 28_500)
 """These are below the ports that Linux and macOS give to a program that asks for any free one."""
@@ -27,7 +26,7 @@ ALLOWED_HOSTS = {"MODULES_ALLOWED_BASE_URLS": ",".join(f"http://127.0.0.1:{port}
 """The setting that each server of the tests gets."""
 
 
-def on_allowed_port(listen: Callable[[int], T]) -> T:
+def on_allowed_port[T](listen: Callable[[int], T]) -> T:
     """Return the web server that `listen` creates for a free port that `ALLOWED_HOSTS` has."""
     # The order is random, so that a server's late request for an earlier stand-in rarely reaches the next one.
     for port in random.SystemRandom().sample(_PORTS, len(_PORTS)):

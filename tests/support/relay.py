@@ -18,7 +18,7 @@ from collections import deque
 from concurrent.futures import Future
 from contextlib import closing, suppress
 from functools import partial
-from typing import TYPE_CHECKING, Self, TypeAlias
+from typing import TYPE_CHECKING, Self
 from urllib.parse import urlsplit
 
 from tests.support.loopback import CERTIFICATES, server_context
@@ -27,7 +27,8 @@ if TYPE_CHECKING:
     from asyncio import StreamReader, StreamWriter
     from collections.abc import Awaitable, Callable
 
-    Handler: TypeAlias = Callable[[StreamReader, StreamWriter], Awaitable[None]]
+
+type Handler = Callable[[StreamReader, StreamWriter], Awaitable[None]]
 
 AUTHORITY = str(CERTIFICATES / "authority.pem")
 """What a client must trust to use a relay with TLS."""

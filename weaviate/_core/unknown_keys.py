@@ -8,14 +8,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache, lru_cache
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
-KeyTable: TypeAlias = Mapping[str, Mapping[str, str]]
+type KeyTable = Mapping[str, Mapping[str, str]]
 """For each kind of section, its keys with the kind of their value, or "". "*Kind" is a dict of sections by name."""
 
 _CLOSED = frozenset(

@@ -18,7 +18,7 @@ import logging
 from contextlib import suppress
 from dataclasses import replace
 from itertools import islice
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import batched
 from weaviate._core.definitions import has_several_shards, section
@@ -41,7 +41,6 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
-    ConnectionT = TypeVar("ConnectionT", bound=BaseConnection)
 
 _TENANTS_AT_ONCE = 32
 _PAGES_AT_ONCE = 4
@@ -125,7 +124,7 @@ def flush_after_error(connection: BaseConnection, error: BaseException, outages:
         _LOG.info(_NOT_FLUSHED, "a failed job", failure)
 
 
-def hurried_connection(connection: ConnectionT) -> ConnectionT:
+def hurried_connection[ConnectionT: BaseConnection](connection: ConnectionT) -> ConnectionT:
     """Return a connection without retries and with short timeouts, so that a flush does not hold an error back."""
     given = connection.timeouts
     connect, read = min(given.connect, _SECONDS_AFTER_ERROR), min(given.read, _SECONDS_AFTER_ERROR)

@@ -16,7 +16,7 @@ import logging
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Any, Literal
 
 from weaviate._core.arguments import batched
 from weaviate._core.definitions import (
@@ -40,11 +40,8 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
-    ConnectionT = TypeVar("ConnectionT", bound=BaseConnection)
 
-T = TypeVar("T")
-
-Occasion: TypeAlias = Literal["import", "job", "call"]
+type Occasion = Literal["import", "job", "call"]
 """Who checks: an import or a batch, `copy` or a migration, or `schema.repair_index`."""
 
 CHECK_ERRORS = (WeaviateBaseError, KeyError, TypeError, ValueError)
@@ -74,7 +71,7 @@ def checks_indexes(connection: BaseConnection) -> bool:
     return connection.repairs and may_have_gaps(connection)
 
 
-def checking_connection(connection: ConnectionT) -> ConnectionT:
+def checking_connection[ConnectionT: BaseConnection](connection: ConnectionT) -> ConnectionT:
     """Return a connection for a check that gives up at its first error. A short timeout must not cut off its writes."""
     timeouts = replace(connection.timeouts, read=max(connection.timeouts.read, _SHORT_SECONDS))
     return connection.with_options(timeouts=timeouts, retry=RetryPolicy(None))
@@ -91,7 +88,7 @@ def log_gaps(name: str, tenant: str | None, cause: str, level: int = logging.WAR
     _LOG.log(level, "Vector searches may miss objects of %s: call %s. %s", name, repair_call(name, tenant), cause)
 
 
-def _once(attempt: Callable[[], Flow[T]]) -> Flow[T]:
+def _once[T](attempt: Callable[[], Flow[T]]) -> Flow[T]:
     return attempt()
 
 

@@ -13,7 +13,7 @@ from collections import defaultdict
 from contextlib import suppress
 from functools import partial
 from tempfile import TemporaryFile
-from typing import IO, TYPE_CHECKING, TypeAlias, TypeVar
+from typing import IO, TYPE_CHECKING
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import replication_factor
@@ -33,9 +33,8 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
-T = TypeVar("T")
 
-_Part: TypeAlias = dict[str, dict[str | None, PackedUuids]]
+type _Part = dict[str, dict[str | None, PackedUuids]]
 """Uuids by class and tenant."""
 
 _UUIDS_IN_MEMORY = 250_000
@@ -145,7 +144,7 @@ class IndexLedger:
                     self._definitions[name] = yield from read_class(name)
         return any(replication_factor(definition or {}) > 1 for definition in self._definitions.values())
 
-    def _flush(self, flush_class: Callable[..., Flow[T]], level: str | None) -> Flow[list[T]]:
+    def _flush[T](self, flush_class: Callable[..., Flow[T]], level: str | None) -> Flow[list[T]]:
         """Call `flush_indexes` or `try_to_flush` for each class, and return the results."""
         results: list[T] = []
         for part in self._parts():

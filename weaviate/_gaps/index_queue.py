@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from weaviate._server.queued_vectors import VectorQueues
 from weaviate.connect.flow import Pause
@@ -15,7 +15,6 @@ if TYPE_CHECKING:
     from weaviate._gaps.index_searches import VectorIndex
     from weaviate.connect.flow import Flow
 
-T = TypeVar("T")
 
 _STALL_SECONDS = 120.0
 """How long a job waits for a queue that shows no progress."""
@@ -86,7 +85,7 @@ class IndexQueue:
             yield Pause(_POLL_SECONDS)
         return True
 
-    def _read(self, read: Callable[[], Flow[T]]) -> Flow[T]:
+    def _read[T](self, read: Callable[[], Flow[T]]) -> Flow[T]:
         try:
             result: T = yield from self._run(read)
         except UnexpectedStatusCodeException as error:

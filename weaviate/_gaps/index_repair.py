@@ -9,7 +9,7 @@ from __future__ import annotations
 import logging
 from functools import partial
 from itertools import islice
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import batched, count_text
 from weaviate._core.definitions import module_of, section, vectors_by_name, without_dropped_vectors
@@ -36,7 +36,6 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
-T = TypeVar("T")
 
 _REPAIRS_PER_ROUND = 20
 _REPAIRS_AT_ONCE = 4
@@ -248,7 +247,7 @@ def repair_class(connection: BaseConnection, name: str, tenant: str | None) -> F
     )
     reader.read_only_uuids()
 
-    def run(attempt: Callable[[], Flow[T]]) -> Flow[T]:
+    def run[T](attempt: Callable[[], Flow[T]]) -> Flow[T]:
         return patience.retry_flow(partial(reader.shards.read, attempt), name)
 
     repair = IndexRepair(connection, name, tenant, "call", run=run)

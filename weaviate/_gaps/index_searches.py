@@ -15,7 +15,7 @@ from __future__ import annotations
 import math
 from contextlib import suppress
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import (
     UNNAMED,
@@ -44,7 +44,6 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
-T = TypeVar("T")
 
 _AT_ONCE = 4
 """The number of concurrent requests."""
@@ -341,7 +340,7 @@ class VectorIndex:
         probes = yield from concurrently(flows, _AT_ONCE)
         return {uuid: probe for uuid, probe in zip(uuids, probes, strict=True) if probe is not None}
 
-    def _unless_deleted(self, uuid: str, search: Flow[T]) -> Flow[T | None]:
+    def _unless_deleted[T](self, uuid: str, search: Flow[T]) -> Flow[T | None]:
         """Run a search by an object's vector. Return None if it fails because the object or its vector is gone."""
         try:
             return (yield from search)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import class_name_of, property_name_of, with_lists
 from weaviate._core.definitions import properties_by_name
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from weaviate.types import ClassName, JsonObject
 
 
-_Problem: TypeAlias = tuple[tuple[str, ...], str]
+type _Problem = tuple[tuple[str, ...], str]
 """The path of a field that a typed class lacks, and the sentence that says so."""
 
 

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
     from weaviate.types import JsonObject
 
-ArrowTable: TypeAlias = Any
+ArrowTable: TypeAlias = Any  # noqa: UP040 - users' checkers show it
 """A `pyarrow.Table`. The package pyarrow has no type information."""
 
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 from itertools import compress
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard, TypeVar, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard, cast
 
 import orjson
 
@@ -53,7 +53,6 @@ if TYPE_CHECKING:
     from weaviate.connect.transport import Response
     from weaviate.types import UUID, AnyDict, ClassName, JsonObject, VectorInput
 
-T = TypeVar("T")
 
 _LOOKUPS_AT_ONCE = 8
 
@@ -223,7 +222,7 @@ def sort_values(sort: AnyDict | None) -> tuple[str | None, str | None]:
     return ",".join(names), ",".join(directions)
 
 
-def _listed(value: Any, kind: type[T], argument: str) -> list[T]:
+def _listed[T](value: Any, kind: type[T], argument: str) -> list[T]:
     items = value if is_list_or_tuple(value) else [value]
     return [check_type(item, kind, argument) for item in items]
 

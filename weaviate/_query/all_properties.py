@@ -9,7 +9,7 @@ None, and in a nested object it is missing.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import ABOUT, data_type_of, is_reference, properties_by_name
 from weaviate._core.objects import without_nulls
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from weaviate.search.fields import SelectedField
     from weaviate.types import JsonObject
 
-_Properties: TypeAlias = "Mapping[str, JsonObject]"
+type _Properties = Mapping[str, JsonObject]
 """The definitions of the properties of a class or of a nested object, by name."""
 
 _REASON = "all properties"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
 from graphql import FieldNode, OperationDefinitionNode, OperationType
 
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from weaviate._query.exact_texts import TextCheck
     from weaviate.types import JsonObject
 
-Kind: TypeAlias = Literal["Aggregate", "Get", "Read", "Write"]
+type Kind = Literal["Aggregate", "Get", "Read", "Write"]
 """The purpose of a request. "Get" and "Aggregate" are the root fields of a query.
 
 "Read" is the filter of an iteration or export. "Write" is the filter of a delete or update.
@@ -32,7 +32,7 @@ Kind: TypeAlias = Literal["Aggregate", "Get", "Read", "Write"]
 
 ALL_KINDS: frozenset[Kind] = frozenset({"Aggregate", "Get", "Read", "Write"})
 
-Rows: TypeAlias = "list[JsonObject]"
+type Rows = list[JsonObject]
 
 HIDDEN = "_workaround_"
 """The alias prefix of fields that a workaround selects for itself. They are removed from the user's answer."""
@@ -218,7 +218,7 @@ class ClassRequest(SelectedField):
         return SelectedField.node(whole)
 
 
-Classes: TypeAlias = "list[tuple[SelectedField, ClassRequest]]"
+type Classes = list[tuple[SelectedField, ClassRequest]]
 """The classes of a query, each with its root field."""
 
 

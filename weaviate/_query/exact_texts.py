@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, TypeAlias
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from weaviate._core.definitions import data_type_of, has_any_index, has_filterable_index, properties_by_name, section
 from weaviate._core.objects import COMPARISONS, RANGES
@@ -42,7 +42,7 @@ https://github.com/weaviate/weaviate/blob/v1.30.23/adapters/repos/db/inverted/se
 _FIRST_WITH_STOPWORDS_IN_LIKE = (1, 37)
 """Older servers drop a stop word from the pattern of Like too, unless it has a wildcard."""
 
-Simplified: TypeAlias = "JsonObject | bool"
+type Simplified = JsonObject | bool
 """A filter, or True if every object matches, or False if none does."""
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 from weaviate._query.class_request import ADDITIONAL, OWN_UUID
 from weaviate._query.workarounds.prompts import move_grouped_result
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from weaviate.search.fields import SelectedField
     from weaviate.types import JsonObject
 
-Additions: TypeAlias = "Mapping[str, frozenset[str]]"
+type Additions = Mapping[str, frozenset[str]]
 """The fields that a newer server has added, by the name of their message: see `MessageTables.additions`."""
 
 ID = new_field("id")

@@ -13,7 +13,7 @@ This selection has three paths, two of which lead to the same class:
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NamedTuple, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._query.class_request import ADDITIONAL
 from weaviate.search.fields import FRAGMENT, SelectedField
@@ -21,9 +21,8 @@ from weaviate.search.fields import FRAGMENT, SelectedField
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-F = TypeVar("F", bound=SelectedField)
 
-References: TypeAlias = "dict[str, list[tuple[str, References]]]"
+type References = dict[str, list[tuple[str, References]]]
 """The selected cross-references of a class. Each property lists its target classes, with their own references."""
 
 _STORED_METADATA = frozenset({"creationTimeUnix", "id", "lastUpdateTimeUnix", "vector"})
@@ -88,7 +87,7 @@ def target_class(field: SelectedField) -> str | None:
     return None
 
 
-def merge_repeated(parent: F) -> F:
+def merge_repeated[F: SelectedField](parent: F) -> F:
     """Return a copy in which a field or fragment that is selected twice appears once, with the subfields of both.
 
     Unlike `ClassRequest.merged`, this keeps the order and the fragments, and leaves invalid fields to the server.

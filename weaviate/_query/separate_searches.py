@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, TypeAlias, TypeVar
+from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import section
 from weaviate.search.argument_types import check_query
@@ -17,9 +17,8 @@ if TYPE_CHECKING:
     from weaviate.search.fields import SelectedField
     from weaviate.types import JsonObject
 
-S = TypeVar("S", bound="SeparateSearch")
 
-Ask: TypeAlias = "Callable[[Sequence[SelectedField]], StageFlow[JsonObject]]"
+type Ask = Callable[[Sequence[SelectedField]], StageFlow[JsonObject]]
 """A function that sends the document with the given root fields, and returns its answer."""
 
 
@@ -76,7 +75,7 @@ def answer_without(
     return {"data": {}}
 
 
-def answer_apart(
+def answer_apart[S: SeparateSearch](
     searches: Sequence[S], roots: Iterable[SelectedField], ask: Ask, rows: Callable[[S], StageFlow[Rows]]
 ) -> StageFlow[JsonObject]:
     """Answer a document: send all other classes in one request, and then add the `rows` of each search."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import math
 import re
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from weaviate._query.conditions import combined, condition, conditions, listed, no_object, property_of, replaced
 from weaviate.connect.message_api import exceeds_message_size
@@ -19,13 +19,11 @@ if TYPE_CHECKING:
 
     from weaviate.types import JsonObject
 
-Step = TypeVar("Step")
-T = TypeVar("T")
 
 _UUID = re.compile(r"[0-9a-fA-F-]{32,36}")
 
 
-def in_parts(where: Any, send: Callable[[Any], Generator[Step, Any, T]]) -> Generator[Step, Any, list[T]]:
+def in_parts[Step, T](where: Any, send: Callable[[Any], Generator[Step, Any, T]]) -> Generator[Step, Any, list[T]]:
     """Run the flow `send(where)`, and halve the filter as often as it is too large. Return the result of each part."""
     results: list[T] = []
     waiting = [where]

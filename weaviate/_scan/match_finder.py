@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from itertools import product
 from math import inf
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import data_type_of, expiry_filter, expiry_property, has_range_index, properties_by_name
 from weaviate._core.objects import COMPARISONS, RANGES
@@ -43,7 +43,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
-ReadObjects: TypeAlias = "Callable[[JsonObject, int], Flow[list[JsonObject] | None]]"
+type ReadObjects = Callable[[JsonObject, int], Flow[list[JsonObject] | None]]
 """A function that returns complete objects for a filter and a limit, or None if it can't read them."""
 
 _FILLING = 0.7

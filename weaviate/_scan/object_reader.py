@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import deque
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeVar, Unpack, cast
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, Unpack, cast
 
 from weaviate._core.arguments import check_minimum, check_type, class_name_of
 from weaviate._core.definitions import (
@@ -52,7 +52,6 @@ if TYPE_CHECKING:
     from weaviate.gql.argument_checker import Where
     from weaviate.types import AnyDict, ClassName, JsonObject
 
-T = TypeVar("T")
 
 _MOST_OBJECTS = 9_999
 """The maximum page size. By default, a server returns at most 10,000 objects (QUERY_MAXIMUM_RESULTS).
@@ -307,7 +306,7 @@ class ObjectReader:
 
         return Reconciliation(self._connection, self.name, self.tenant, self.candidates, self._level, self._purpose)
 
-    def _reconciled(self, read_page: Callable[[], Flow[T]]) -> Flow[T]:
+    def _reconciled[T](self, read_page: Callable[[], Flow[T]]) -> Flow[T]:
         """Read a page from all shards. At QUORUM and ALL, make sure that the replicas were repaired first."""
         read = partial(self.shards.read, read_page)
         return read() if self._reconciliation is None else self._reconciliation.read(read)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Literal, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import has_tenants, replication_factor
@@ -40,7 +40,6 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
-T = TypeVar("T")
 
 type Purpose = Literal["read", "list", "update"]
 
@@ -93,7 +92,7 @@ class Reconciliation:
             return False  # `read` compares again, and waits for a node that has just stopped or started
         return self.sees_nodes and not (self._incomplete or self._was_refused)
 
-    def read(self, read_page: Callable[[], Flow[T]]) -> Flow[T]:
+    def read[T](self, read_page: Callable[[], Flow[T]]) -> Flow[T]:
         """Compare and repair the replicas before the first page, and return the result of `read_page`.
 
         If a node that was down during the comparison has come back, the comparison and the read are repeated. Raises

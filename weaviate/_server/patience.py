@@ -14,7 +14,7 @@ import math
 import random
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from weaviate._server.catalog import ClassNotLoadedError, is_loading, visible_class
 from weaviate._server.error_texts import (
@@ -53,7 +53,6 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow, FlowStep
     from weaviate.connect.retry import Outcome
 
-T = TypeVar("T")
 
 RESTART_SECONDS = 180.0
 """The maximum number of seconds that a job waits for a server that is down."""
@@ -130,7 +129,7 @@ class Patience:
         """Stop all workers from waiting and retrying, because the job no longer needs their results."""
         self._is_over = True
 
-    def retry_flow(self, attempt: Callable[[], Flow[T]], class_name: str | None = None, retries: int = 0) -> Flow[T]:
+    def retry_flow[T](self, attempt: Callable[[], Flow[T]], class_name: str | None = None, retries: int = 0) -> Flow[T]:
         """Run the idempotent flow `attempt()`, and run it again from the start after each transient error.
 
         With `class_name`, a "not found" error is also retried while a node is loading that class. `retries` is for a
@@ -147,7 +146,7 @@ class Patience:
                 self.saw_response()
                 return result
 
-    def retry_any_error(self, attempt: Callable[[], Flow[T]], *, may_be_refused: bool = False) -> Flow[T]:
+    def retry_any_error[T](self, attempt: Callable[[], Flow[T]], *, may_be_refused: bool = False) -> Flow[T]:
         """Run the idempotent flow `attempt()`, and retry it after any error that a restarting node could cause.
 
         This is for jobs that need all nodes, and that may leave a class unavailable if they give up. While one node
@@ -182,7 +181,7 @@ class Patience:
                 self.saw_response()
                 return result
 
-    def retry_requests(self, flow: Flow[T]) -> Flow[T]:
+    def retry_requests[T](self, flow: Flow[T]) -> Flow[T]:
         """Run a flow once, and retry its individual requests after transient errors, where a retry is safe."""
         return intercept(flow, self._send)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import lru_cache, partial
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import (
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
-Kind: TypeAlias = Literal["create", "replace", "add", "import", "patch", "bulk patch", "filter patch", "copy"]
+type Kind = Literal["create", "replace", "add", "import", "patch", "bulk patch", "filter patch", "copy"]
 """The call that a write comes from. "add" is `add_data_object`, and "copy" is `weaviate copy` or a migration.
 
 "patch" is `data_object.update`. "bulk patch" is a row of `update_objects`, and "filter patch" a match of its filter.

@@ -207,7 +207,7 @@ class AsyncImportRun(AsyncJobRun):
             await self._connection.run(self._bulk.link(linked))
             self._bulk.send_full()
 
-    async def _with_spool(self, function: Callable[[], T]) -> T:
+    async def _with_spool[T](self, function: Callable[[], T]) -> T:
         """Call a function that reads the rows with cross-references, which may be in a temporary file."""
         return await self._waiting.call(function, may_block=self._bulk.queue.uses_file, must_finish=True)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from typing import TYPE_CHECKING, Any, Self, TypeVar
+from typing import TYPE_CHECKING, Any, Self
 
 from weaviate._core.arguments import check_type
 from weaviate.connect.base_connection import BaseConnection, encode_body
@@ -31,8 +31,6 @@ if TYPE_CHECKING:
 
 __all__ = ["AsyncConnection", "BaseConnection", "Connection", "check_startup_period", "is_repeatable"]
 
-T = TypeVar("T")
-
 
 class Connection(BaseConnection):
     """Sends the requests of a blocking client.
@@ -59,7 +57,7 @@ class Connection(BaseConnection):
         self._sleep = sleep
         self.grpc_stub = None
 
-    def run(self, flow: Flow[T]) -> T:
+    def run[T](self, flow: Flow[T]) -> T:
         """Run the flow of a resource, and return its result."""
         return drive(self.steps(flow), self._sleep)
 
@@ -67,7 +65,7 @@ class Connection(BaseConnection):
         """Send a request, retry it if that is safe, and return the last response whatever its status."""
         return self.run(respond(request))
 
-    def drive(self, steps: Steps[T]) -> T:
+    def drive[T](self, steps: Steps[T]) -> T:
         """Run steps, and return their result."""
         return drive(steps, self._sleep)
 
@@ -176,7 +174,7 @@ class AsyncConnection(BaseConnection):
         """Start to send requests over `transport`. `close` closes the transport."""
         self._transport = transport
 
-    async def run(self, flow: Flow[T]) -> T:
+    async def run[T](self, flow: Flow[T]) -> T:
         """Run the flow of a resource, and return its result."""
         return await drive_async(self.steps(flow))
 
@@ -188,7 +186,7 @@ class AsyncConnection(BaseConnection):
         """Return the server's version and modules."""
         return decode_object(await self.send(META), "Meta endpoint")
 
-    async def drive(self, steps: Steps[T]) -> T:
+    async def drive[T](self, steps: Steps[T]) -> T:
         """Run steps, and return their result."""
         return await drive_async(steps)
 
@@ -226,7 +224,7 @@ class RestTransport:
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
 
-    def execute(self, operation: Operation[T]) -> T:
+    def execute[T](self, operation: Operation[T]) -> T:
         """Send an operation and return its typed result. Raises if the status is not one of `operation.success`."""
         return self._connection.run(typed_result(without_unset(operation)))
 
@@ -237,6 +235,6 @@ class AsyncRestTransport:
     def __init__(self, connection: AsyncConnection) -> None:
         self._connection = connection
 
-    async def execute(self, operation: Operation[T]) -> T:
+    async def execute[T](self, operation: Operation[T]) -> T:
         """Send an operation and return its typed result. Raises if the status is not one of `operation.success`."""
         return await self._connection.run(typed_result(without_unset(operation)))

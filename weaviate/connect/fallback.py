@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from weaviate.connect.message_api import MessagesUnavailableError
 from weaviate.exceptions import WeaviateConnectionError
@@ -14,8 +14,6 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.connect.retry import Outcome
     from weaviate.connect.server_apis import ServerApis
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,7 +32,7 @@ class Fallback:
     failure: Outcome | None = None
 
     @classmethod
-    def attempt(
+    def attempt[T](
         cls, apis: ServerApis, messages: Flow[T], falls_back: Callable[[Outcome], bool] | None = None
     ) -> Flow[tuple[Fallback, T | None]]:
         """Run a flow that sends messages. Return a `Fallback` and the flow's result, which is None to fall back.

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Coroutine
 from contextvars import ContextVar
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, Self, TypeAlias
+from typing import TYPE_CHECKING, Any, Self
 
 from weaviate._core.arguments import type_name
 from weaviate.connect.encoding import check_headers
@@ -24,10 +24,11 @@ if TYPE_CHECKING:
     from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Deadline, Request
 
-    Attempt: TypeAlias = Callable[[Request, Deadline, int], Steps[Outcome]]
 
-Headers: TypeAlias = tuple[tuple[str, str], ...]
-GivenHeaders: TypeAlias = "tuple[tuple[str, str | HeaderFunction], ...]"
+type Attempt = Callable[[Request, Deadline, int], Steps[Outcome]]
+
+type Headers = tuple[tuple[str, str], ...]
+type GivenHeaders = tuple[tuple[str, str | HeaderFunction], ...]
 
 SENDER: ContextVar[object] = ContextVar("weaviate_sender", default=None)
 """A digest of the latest results in this thread or task. Caches use it, because a function may serve several users."""

@@ -8,7 +8,7 @@ import logging
 import time
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Self, TypeAlias
+from typing import TYPE_CHECKING, Any, Self
 from urllib.parse import unquote_plus, urlencode, urljoin, urlsplit
 
 from weaviate.connect.encoding import ServerUrl
@@ -29,9 +29,10 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Steps
     from weaviate.connect.transport import AsyncTransport, Response, Transport
 
-    TransportFactory: TypeAlias = Callable[[ServerUrl], Transport | AsyncTransport]
 
-Form: TypeAlias = tuple[tuple[str, str], ...]
+type TransportFactory = Callable[[ServerUrl], Transport | AsyncTransport]
+
+type Form = tuple[tuple[str, str], ...]
 
 MAX_RESPONSE_BYTES = 2**20
 _LEAST_SECONDS = 10.0

@@ -10,7 +10,7 @@ from datetime import datetime
 from enum import Enum
 from functools import cache
 from importlib import import_module
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import release_numbers
 from weaviate.connect.encoding import encode_json
@@ -44,15 +44,12 @@ else:  # hidden from type checkers, which would accept every misspelled operatio
         return value
 
 
-T = TypeVar("T")
-
-
-def typed_result(operation: Operation[T], context: str = "") -> Flow[T]:
+def typed_result[T](operation: Operation[T], context: str = "") -> Flow[T]:
     """Send an operation of the generated API, and parse its response. Errors start with `context`."""
     return _parsed(operation, (yield operation), context or f"{operation.method} {operation.path}")
 
 
-def typed_or_none(operation: Operation[T], context: str) -> Flow[T | None]:
+def typed_or_none[T](operation: Operation[T], context: str) -> Flow[T | None]:
     """Send an operation and parse its response, like `typed_result`. Return None if the resource is not found."""
     response = yield operation
     return None if is_not_found(response) else _parsed(operation, response, context)
@@ -82,7 +79,7 @@ def require_server(minimum: str, feature: str, version: str) -> None:
         raise ServerTooOldError(f"{feature} needs Weaviate {needed} or newer, the server is {version}")
 
 
-def _parsed(operation: Operation[T], response: Response, context: str) -> T:
+def _parsed[T](operation: Operation[T], response: Response, context: str) -> T:
     expect(response, context, *operation.success)
     try:
         value = response.json() if response.content.strip() else None
@@ -125,7 +122,7 @@ def _operation_class() -> type[Operation[Any]]:
     return Operation
 
 
-def amended(
+def amended[T](
     operation: Operation[T],
     *,
     path: str | None = None,
@@ -151,7 +148,7 @@ def amended(
     )
 
 
-def without_unset(operation: Operation[T]) -> Operation[T]:
+def without_unset[T](operation: Operation[T]) -> Operation[T]:
     """Return an operation whose dicts omit `UNSET`, as models do. It would be encoded as the text "UNSET"."""
     return amended(operation, body=_present(operation.body))
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import struct
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.floats import json_number
 
@@ -13,9 +13,10 @@ if TYPE_CHECKING:
 
     from weaviate.types import JsonObject
 
-    Write: TypeAlias = Callable[[Any], bytes]
-    Read: TypeAlias = Callable[[bytes, int], tuple[Any, int]]
-    ReadMessage: TypeAlias = Callable[[bytes, int, int], Any]
+
+type Write = Callable[[Any], bytes]
+type Read = Callable[[bytes, int], tuple[Any, int]]
+type ReadMessage = Callable[[bytes, int, int], Any]
 
 DOUBLE, FLOAT = struct.Struct("<d"), struct.Struct("<f")
 VARINT, FIXED_64, SIZED, FIXED_32 = 0, 1, 2, 5

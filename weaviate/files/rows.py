@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from copy import deepcopy
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import ABOUT
 from weaviate._core.uuids import is_blank, is_uuid
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 Line = tuple[int, list[str]]
 """The number of a line and its cells."""
 
-RowShard: TypeAlias = tuple[str, str | None]
+type RowShard = tuple[str, str | None]
 """The class and the tenant that a row of a backup or of a file of failed objects names."""
 
 ASSIGNED_ID = "assignedId"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -20,9 +20,6 @@ VERSION = "1.41.3"
 # | `schema_refused`                  | the same with `"allowed": null`                   |
 # | `router`: path, JSON, credentials | `{"code": 404, "message": "..."}`                 |
 # | `invalid`: formats and enums      | `{"code": 601, "message": "..."}` with status 422 |
-
-
-T = TypeVar("T")
 
 
 class ServerError(Exception):
@@ -57,7 +54,7 @@ def schema_refused(message: str) -> ServerError:
     return ServerError(422, {"allowed": None, "error": [{"message": message}]})
 
 
-def or_404(value: T | None) -> T:
+def or_404[T](value: T | None) -> T:
     """Return `value`. If it is None, raise an error with status 404 and no body."""
     if value is None:
         raise ServerError(404)

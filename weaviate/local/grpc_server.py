@@ -5,7 +5,7 @@ from __future__ import annotations
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from importlib import import_module
-from typing import TYPE_CHECKING, Any, Self, TypeAlias
+from typing import TYPE_CHECKING, Any, Self
 
 from weaviate.connect.message_api import MESSAGE_HEADERS, RefusedCall
 from weaviate.connect.operations import object_or_none
@@ -19,7 +19,7 @@ from weaviate.version import install_command
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
 
-AtEnd: TypeAlias = "Callable[[Callable[[], object]], bool]"
+type AtEnd = Callable[[Callable[[], object]], bool]
 
 MAX_CALLS = 256
 """The maximum number of concurrent calls. Each takes a thread. More are rejected, because they might wait forever."""

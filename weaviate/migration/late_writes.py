@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.flow import Concurrent, Send, Together, intercept
 from weaviate.connect.operations import Operation
@@ -20,10 +20,8 @@ if TYPE_CHECKING:
     from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Request, Response
 
-T = TypeVar("T")
 
-
-def while_owner(flow: Flow[T], check_owner: Callable[[], Flow[None]]) -> Flow[T]:
+def while_owner[T](flow: Flow[T], check_owner: Callable[[], Flow[None]]) -> Flow[T]:
     """Run a flow, and before each of its writes `check_owner()`, which raises if another run has taken over."""
 
     def send(step: FlowStep) -> Flow[Response]:
@@ -49,7 +47,7 @@ class UnansweredWrites:
         self._timed_out: set[str] = set()
         self._cut_off: set[str] = set()
 
-    def watch(self, steps: Steps[T], classes: Iterable[str]) -> Steps[T]:
+    def watch[T](self, steps: Steps[T], classes: Iterable[str]) -> Steps[T]:
         """Run the steps that migrate these classes, and record their unanswered writes."""
         self._classes.update(classes)
         return intercept(steps, self._send)

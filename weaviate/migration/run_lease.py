@@ -12,7 +12,7 @@ from __future__ import annotations
 import threading
 from contextlib import suppress
 from functools import partial
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 from uuid import uuid4
 
 from weaviate._core.marks import CHECKPOINT_UUID, checkpoint_class
@@ -38,7 +38,6 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow, Steps
     from weaviate.types import JsonObject
 
-T = TypeVar("T")
 
 # The three constants below are a stored format.
 _HEARTBEAT_UUID = "00000000-0000-4000-8000-000000000002"
@@ -105,7 +104,7 @@ class RunLease:
         self._held |= {name}
         yield from create_record(name, {"state": self.owner}, _HEARTBEAT_UUID)
 
-    def kept_during(self, work: Steps[T]) -> Steps[T]:
+    def kept_during[T](self, work: Steps[T]) -> Steps[T]:
         """Run `work` with a heartbeat, then release the checkpoints that are left.
 
         The heartbeat has a thread or task of its own, because one request to a vectorizer can take minutes.

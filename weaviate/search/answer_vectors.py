@@ -5,7 +5,7 @@ Vectors stay packed as bytes while the rows are read, because converting many ve
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.objects import as_array
 from weaviate.connect.floats import read_all_floats
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from weaviate.search.fields import SelectedField
     from weaviate.types import JsonObject
 
-KeyPath: TypeAlias = tuple[str, ...]
+type KeyPath = tuple[str, ...]
 
 
 def vector_paths(fields: Iterable[SelectedField], parent: str = "") -> Iterator[KeyPath]:

@@ -7,7 +7,7 @@ enum values are checked later, by `Content`.
 from __future__ import annotations
 
 from functools import cache
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from weaviate.exceptions import QueryTypeError
 from weaviate.gql.argument_checker import default_checker
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
     from weaviate.search.fields import SelectedField
 
-_Check: TypeAlias = "Callable[[Any, str], None]"
+type _Check = Callable[[Any, str], None]
 
 _LARGEST_FLOAT = 1.7976931348623157e308
 _SCALARS: dict[str, tuple[str, Callable[[Any], bool]]] = {

@@ -6,7 +6,7 @@ fallback for lists.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from weaviate._server.catalog import ClassNotLoadedError
 from weaviate._server.error_texts import RACES, is_forbidden
@@ -22,10 +22,8 @@ if TYPE_CHECKING:
     from weaviate.connect.protobuf import messages
     from weaviate.types import JsonObject
 
-T = TypeVar("T")
 
-
-def unless_refused(flow: Flow[T], refusal: UnexpectedStatusCodeException) -> Flow[T]:
+def unless_refused[T](flow: Flow[T], refusal: UnexpectedStatusCodeException) -> Flow[T]:
     """Run a fallback flow and return its result. If the fallback is also forbidden or unavailable, raise `refusal`.
 
     `refusal` is the error of the original REST request.

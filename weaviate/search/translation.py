@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import DEFAULT_VECTOR, target_of
 from weaviate._core.definitions import UNNAMED, section
@@ -41,7 +41,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
-_Query: TypeAlias = AggregateTranslation | GetTranslation | QueryValueError
+type _Query = AggregateTranslation | GetTranslation | QueryValueError
 _ROOTS = frozenset({"Aggregate", "Get"})
 
 FIRST_CHOICE = {

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import has_only_default_vector, section
@@ -21,7 +21,6 @@ if TYPE_CHECKING:
     from weaviate._query.staged_query import StageFlow
     from weaviate.search.answer_vectors import KeyPath
 
-F = TypeVar("F", bound=SelectedField)
 
 _SELECTS_VECTOR = re.compile(r"\bvector\b(?![\s,]*:)")
 _ALIAS = "_default"
@@ -126,7 +125,7 @@ def _places(parent: SelectedField, class_name: str, keys: KeyPath) -> Iterator[t
             yield from _places(each, class_name, (*keys, each.key))
 
 
-def _with_default(field: F, class_name: str, classes: Collection[str]) -> F:
+def _with_default[F: SelectedField](field: F, class_name: str, classes: Collection[str]) -> F:
     """Return a copy of a field that also selects `vectors { default }` wherever one of `classes` selects `vector`."""
     if field.name.startswith(FRAGMENT):
         class_name = field.name.removeprefix(FRAGMENT) or class_name

@@ -62,8 +62,9 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import FlowStep
     from weaviate.types import JsonObject
 
-    type _Attempt = Generator[FlowStep | StagedQuery | ClassRequest, Any, Rows | None]
-    """A flow that returns the rows of a request, or None if it can't prove them."""
+
+type _Attempt = Generator[FlowStep | StagedQuery | ClassRequest, Any, Rows | None]
+"""A flow that returns the rows of a request, or None if it can't prove them."""
 
 _RELATIVE_RANKINGS = frozenset({"boost", "hybrid", "mmr"})
 """The arguments with which the order of the rows also depends on the candidates that are not returned."""

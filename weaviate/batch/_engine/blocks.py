@@ -35,7 +35,7 @@ import weakref
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from weaviate._objects.queued_writes import BLOCKS, OPEN_BLOCKS
 from weaviate.batch._engine.engine import Engine, calling_back
@@ -48,8 +48,6 @@ if TYPE_CHECKING:
     from types import FrameType
 
     from weaviate.batch.settings import BatchSettings, Callback
-
-EngineT = TypeVar("EngineT", bound=Engine)
 
 
 @dataclass(slots=True, eq=False)
@@ -90,7 +88,7 @@ _only_for_block: ContextVar[object] = ContextVar("weaviate_batch_call", default=
 _instances: weakref.WeakSet[Blocks[Any]] = weakref.WeakSet()
 
 
-class Blocks(Generic[EngineT]):
+class Blocks[EngineT: Engine]:
     """The blocks of one batch, and the engines that send their items. This class is thread-safe.
 
     A block is the outermost `with client.batch` statement of a thread or task. The first open block uses the batch's

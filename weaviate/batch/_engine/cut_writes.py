@@ -6,7 +6,7 @@ The cut may have met a request of this batch, or of an earlier run that was kill
 from __future__ import annotations
 
 import logging
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 from weaviate._core.objects import vectors_of
 from weaviate._gaps.index_gaps import (
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Steps
     from weaviate.types import JsonObject
 
-Place: TypeAlias = tuple[str, str | None]
+type Place = tuple[str, str | None]
 """A class name, and a tenant or None."""
 
 

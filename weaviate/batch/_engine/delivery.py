@@ -80,7 +80,6 @@ from weaviate.exceptions import (
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping, Sequence
-    from typing import TypeAlias
 
     from weaviate._write.held_writes import HeldWrite
     from weaviate.batch._engine.items import Item
@@ -93,7 +92,8 @@ if TYPE_CHECKING:
     from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Response
 
-    SendError: TypeAlias = WeaviateConnectionError | UnexpectedStatusCodeException | ResponseCannotBeDecodedException
+
+type SendError = WeaviateConnectionError | UnexpectedStatusCodeException | ResponseCannotBeDecodedException
 
 NO_RETRIES = RetryPolicy(None)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import DEFAULT_VECTOR, has_rows
 from weaviate._core.definitions import section
@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
-Answer: TypeAlias = tuple[Item, "JsonObject", str | None]
+type Answer = tuple[Item, JsonObject, str | None]
 """A tuple of an item, its result in the format of the REST API, and the error message in that result or None."""
 
 _STORED = b'"result":{"status":"SUCCESS"}'

@@ -10,7 +10,7 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from hashlib import sha256
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import (
     module_of,
@@ -52,7 +52,6 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow, Steps
     from weaviate.types import JsonObject
 
-T = TypeVar("T")
 
 _RETRIES = 2
 _SHRINK_AFTER_TIMEOUT = 4
@@ -227,7 +226,7 @@ class RowRewrites:
             reasons += ["the response has no result" if each is None else item_error(each) for each in results]
         return reasons
 
-    def _retried(self, attempt: Callable[[], Flow[T]]) -> Flow[T]:
+    def _retried[T](self, attempt: Callable[[], Flow[T]]) -> Flow[T]:
         return self._patience.retry_flow(attempt, retries=_RETRIES)
 
 

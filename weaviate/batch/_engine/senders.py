@@ -13,7 +13,7 @@ from contextlib import suppress
 from contextvars import Context, copy_context
 from dataclasses import dataclass, field, replace
 from functools import partial
-from typing import TYPE_CHECKING, TypeAlias, TypeVar
+from typing import TYPE_CHECKING
 from weakref import WeakValueDictionary
 
 from weaviate.connect.flow import Call, drive, run_in_thread
@@ -29,9 +29,8 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Steps
     from weaviate.connect.header_functions import HeaderFunction, Headers
 
-ConnectionT = TypeVar("ConnectionT", bound="BaseConnection")
 
-_Caller: TypeAlias = tuple[threading.Thread, frozenset[tuple[object, str | int]]]
+type _Caller = tuple[threading.Thread, frozenset[tuple[object, str | int]]]
 """A thread, and each of its context variables with its text, or the `id` of another value, which may be unhashable."""
 
 _FRESH_SECONDS = 1.0
@@ -58,7 +57,7 @@ class Sender:
     context: Context = field(default_factory=copy_context)
     thread: threading.Thread = field(default_factory=threading.current_thread)
 
-    def authorized(self, connection: ConnectionT) -> ConnectionT:
+    def authorized[ConnectionT: BaseConnection](self, connection: ConnectionT) -> ConnectionT:
         """Return a copy of a connection that sends the headers of this sender."""
         fork = connection.with_options()
         fork.kept_headers = self.headers
@@ -139,7 +138,7 @@ def _caller() -> _Caller:
     return threading.current_thread(), frozenset(values)
 
 
-def without_thread_data(connection: ConnectionT) -> ConnectionT:
+def without_thread_data[ConnectionT: BaseConnection](connection: ConnectionT) -> ConnectionT:
     """Return a copy of a blocking connection that calls its functions for credentials in a new thread.
 
     A function that finds its user in thread-local data could otherwise lend this thread's key to the items of another.

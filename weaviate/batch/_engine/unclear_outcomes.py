@@ -6,7 +6,7 @@ import logging
 import math
 from collections import Counter
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from weaviate._core.arguments import property_name_of, target_of
 from weaviate._core.objects import vectors_of
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
-Source: TypeAlias = tuple[str, str, str | None]
+type Source = tuple[str, str, str | None]
 
 LOOKUPS_AT_ONCE = 4
 """The number of objects that are looked up at the same time after an unclear outcome."""

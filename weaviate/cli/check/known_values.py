@@ -10,7 +10,7 @@ import textwrap
 from contextlib import suppress
 from dataclasses import dataclass, field
 from string import Formatter
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from weaviate.cli.check.bounds import STEP_LENGTH, spend
 from weaviate.gql.selection import AdditionalProperties, LinkTo
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 HOLE = "\ue000"
 """The placeholder for an unknown value, or an unknown part of a string. It is a private-use Unicode character."""
 
-Cause: TypeAlias = ast.AST | str
+type Cause = ast.AST | str
 """The reason why a value is unknown: a statement or call that was not evaluated, or a name that was not looked up."""
 
 

@@ -10,7 +10,7 @@ import ast
 import re
 from dataclasses import replace
 from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import ABOUT, omit, properties_by_name
@@ -50,7 +50,7 @@ _WRITES = {
 }
 """For each write method: the position and keyword of its objects argument, and the position of its class argument."""
 
-_Rule: TypeAlias = "Callable[[Any, DeclaredModel, DeclaredField], str | None]"
+type _Rule = Callable[[Any, DeclaredModel, DeclaredField], str | None]
 
 
 class _Unread(NamedTuple):

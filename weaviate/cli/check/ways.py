@@ -5,7 +5,7 @@ from __future__ import annotations
 import ast
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 from weaviate.cli.check.bounds import spend
 from weaviate.cli.check.known_values import causes_of
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from weaviate.cli.check.known_values import Cause, Trace
     from weaviate.cli.check.project_files import ParsedFile
 
-Branch: TypeAlias = "tuple[Hashable, bool]"
+type Branch = tuple[Hashable, bool]
 """One side of a condition: the key of the condition, and its result."""
 
 _MOST_WAYS, _MOST_ROUNDS = 64, 60

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import time
 from contextlib import AbstractContextManager, nullcontext, suppress
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from weaviate.connect.flow import finish_in_thread
 from weaviate.files.rows import is_batch
@@ -19,7 +19,6 @@ if TYPE_CHECKING:
     from weaviate.files.jobs.row_import import RowImport
     from weaviate.files.rows import Part
 
-T = TypeVar("T")
 
 _READ_SECONDS = 0.005
 """The time for which a thread reads parts. Switching threads for each row would take longer than reading the row."""
@@ -30,7 +29,7 @@ class ThreadWaiting:
 
     is_async = False
 
-    def call(self, function: Callable[[], T], *, may_block: bool, must_finish: bool = False) -> T:
+    def call[T](self, function: Callable[[], T], *, may_block: bool, must_finish: bool = False) -> T:
         """Call a function."""
         del may_block, must_finish
         return function()
@@ -45,7 +44,7 @@ class TaskWaiting:
 
     is_async = True
 
-    async def call(self, function: Callable[[], T], *, may_block: bool, must_finish: bool = False) -> T:
+    async def call[T](self, function: Callable[[], T], *, may_block: bool, must_finish: bool = False) -> T:
         """Call a function, in a thread if it `may_block`. With `must_finish`, a cancellation waits for its end."""
         if not may_block:
             return function()
@@ -96,7 +95,7 @@ async def _parts_of_objects(rows: RowImport, batch_size: int | None) -> AsyncIte
             yield part
 
 
-async def _read_in_thread(parts: Iterator[T]) -> AsyncIterator[T]:
+async def _read_in_thread[T](parts: Iterator[T]) -> AsyncIterator[T]:
     """Iterate over `parts` (chunks of rows) in a thread. If the iterator raises, first yield the earlier chunks."""
     while True:
         some, error = await asyncio.to_thread(_read_some, parts)
@@ -108,7 +107,7 @@ async def _read_in_thread(parts: Iterator[T]) -> AsyncIterator[T]:
             return
 
 
-def _read_some(parts: Iterator[T]) -> tuple[list[T], Exception | None]:
+def _read_some[T](parts: Iterator[T]) -> tuple[list[T], Exception | None]:
     """Read chunks of rows for about `_READ_SECONDS`. Return the chunks, and the exception if the iterator raised."""
     some: list[T] = []
     end = time.monotonic() + _READ_SECONDS

@@ -7,7 +7,7 @@ and with other spellings of whole numbers. One empty cell makes pandas turn 1 in
 from __future__ import annotations
 
 from itertools import islice, product
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import PROPERTY_NAME
 from weaviate._core.definitions import ABOUT, omit
@@ -151,7 +151,7 @@ class FormerUuid(str):  # noqa: SLOT000 - strings can't have slots
     unhashed: Collection[str]
 
 
-Spelling: TypeAlias = "Mapping[str, type[int | float]]"
+type Spelling = Mapping[str, type[int | float]]
 """The type as which each of some properties was hashed."""
 
 _MOST_TRIES = 256

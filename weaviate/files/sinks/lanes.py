@@ -14,7 +14,7 @@ from __future__ import annotations
 import math
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Literal, TypeAlias
+from typing import TYPE_CHECKING, Literal
 
 from weaviate._gaps.index_ledger import IndexLedger
 from weaviate._objects.kept_vectors import ReadRefusedError
@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from weaviate.files.steps.stored_changes import StoredChanges
     from weaviate.types import JsonObject
 
-_Outcome: TypeAlias = "Literal['created', 'updated', 'unchanged'] | _Failure"
+type _Outcome = Literal["created", "updated", "unchanged"] | _Failure
 
 _TURN = 50
 """The maximum number of changes that a lane sends in one turn. Four turns per lane may be queued."""

@@ -16,7 +16,7 @@ from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
 from queue import Empty, Queue
-from typing import TYPE_CHECKING, Any, Self, TypeAlias, cast
+from typing import TYPE_CHECKING, Any, Self, cast
 
 from weaviate.connect.flow import take_from
 from weaviate.files.import_report import FileError
@@ -24,7 +24,7 @@ from weaviate.files.import_report import FileError
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-Bytes: TypeAlias = "io.BufferedReader | gzip.GzipFile"
+type Bytes = io.BufferedReader | gzip.GzipFile
 
 STANDARD_INPUT = "-"
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import replace
 from itertools import compress
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import beacon_of
 from weaviate._core.definitions import section
@@ -77,7 +77,7 @@ def _keys(destination: Destination, uuids: Sequence[str]) -> list[str]:
     return [f"{destination.class_name}/{destination.tenant}/{uuid}" for uuid in uuids]
 
 
-_Targets: TypeAlias = dict[str, list[str]]
+type _Targets = dict[str, list[str]]
 """The uuids that an object refers to, by property. A property without references is left out."""
 
 _MOST_READS = 8

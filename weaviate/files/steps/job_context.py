@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from dataclasses import KW_ONLY, dataclass, replace
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.uuids import CONTENT
@@ -25,8 +25,6 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.files.import_report import Note
     from weaviate.files.rows import Layout, RowShard
-
-T = TypeVar("T")
 
 
 @dataclass(eq=False)
@@ -59,7 +57,7 @@ class JobContext:
         self.first_reads = ClassReads()
         self._reported = set[str]()
 
-    def shared(self, flow: Flow[T]) -> Flow[T]:
+    def shared[T](self, flow: Flow[T]) -> Flow[T]:
         """Run a flow that reads before the first write, and send no request that the job has just had answered."""
         return self.first_reads.share(self.connection.apis, flow)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import data_type_of, section
 from weaviate._core.objects import ObjectContent
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 _PAGE_SIZE = 1000
 _MOST_PAGES = 10
 
-_Index: TypeAlias = "dict[tuple[object, ...], list[JsonObject]]"
+type _Index = dict[tuple[object, ...], list[JsonObject]]
 
 
 def report_unread(job: JobContext, error: WeaviateBaseError) -> None:

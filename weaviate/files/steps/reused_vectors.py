@@ -6,7 +6,7 @@ import math
 import struct
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import orjson
 
@@ -45,7 +45,6 @@ if TYPE_CHECKING:
     from weaviate.files.steps.job_context import JobContext
     from weaviate.types import JsonObject
 
-T = TypeVar("T")
 
 _FEW_ROWS = 200
 """The vectors of fewer rows take less time than the request that fetches only those that are needed."""
@@ -82,7 +81,7 @@ class _Unread(NamedTuple):
     uuid: str
 
 
-def in_pages(items: Sequence[T]) -> list[Sequence[T]]:
+def in_pages[T](items: Sequence[T]) -> list[Sequence[T]]:
     """Split the rows or uuids of a large lookup into equal pages of at least `SURVEYED_ROWS`."""
     pages = max(1, len(items) // SURVEYED_ROWS)
     return [items[len(items) * page // pages : len(items) * (page + 1) // pages] for page in range(pages)]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from weaviate.files.import_report import Note
 from weaviate.files.values.cell_formats import (
@@ -42,7 +42,7 @@ from weaviate.types import is_list
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Mapping, Sequence
 
-Example: TypeAlias = tuple[int, str]
+type Example = tuple[int, str]
 """The number of a line, or 0 outside CSV and Excel files, and a cell in it."""
 
 _CODE_COLUMN = re.compile(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 from itertools import chain
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.uuids import is_blank, is_uuid
 from weaviate.files.values.conversions import DATABASE_NULL
@@ -126,7 +126,7 @@ class ColumnSurvey:
 
 _SPARSE = 4
 
-Columns: TypeAlias = "Callable[[str], ColumnSurvey]"
+type Columns = Callable[[str], ColumnSurvey]
 """A function that takes the name of a column and returns its survey."""
 
 

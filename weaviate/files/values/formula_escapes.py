@@ -9,7 +9,7 @@ This is format 2 of exports, and stored files depend on these patterns. Format 1
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING, TypeVar, cast
+from typing import TYPE_CHECKING, cast
 
 import orjson
 
@@ -19,7 +19,6 @@ from weaviate.types import is_list, is_mapping, is_object
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-T = TypeVar("T")
 
 _FORMULA = re.compile(r"""^[-=+@\t\r]|[;\r\n]"*[-=+@]""")
 # In an escaped cell, the text's own apostrophes before a sign get one more, so that the escape can be undone.
@@ -45,7 +44,7 @@ def restore_cells(names: Sequence[str], cells: list[str], mark: str) -> None:
             cells[place] = _ESCAPED.sub("", cells[place])
 
 
-def restored(item: T) -> T:
+def restored[T](item: T) -> T:
     """Return a row of an export that a program has loaded as a dict, without its escapes. Other items are unchanged.
 
     The new row has no mark, so it is never restored twice.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from math import log1p, sqrt
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import decay_origin
 from weaviate._core.definitions import data_type_of
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from weaviate.local.storage.store import Store
     from weaviate.types import JsonObject
 
-Scores: TypeAlias = dict[int, float]
+type Scores = dict[int, float]
 """Scores from 0 to 1, keyed by the index of a row. A missing row has the score 0."""
 
 DEFAULT_DEPTH = 100

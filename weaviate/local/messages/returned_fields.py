@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import data_type_of, is_reference
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from weaviate.local.storage.store import Store
     from weaviate.types import JsonObject
 
-Chosen: TypeAlias = "dict[str, tuple[str, Chosen]]"
+type Chosen = dict[str, tuple[str, Chosen]]
 """The properties to return. Maps each name to its data type and the nested properties to return."""
 
 VALUE_KINDS = {"boolean": "bool", "geoCoordinates": "geo", "phoneNumber": "phone", "blobHash": "blob"}

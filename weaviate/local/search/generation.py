@@ -42,7 +42,9 @@ def check_rerank(collection: Collection, argument: Mapping[str, Any]) -> None:
         raise Refusal(f"rerank reads a property of the type text or blob, '{name}' has the type {data_type}")
 
 
-def rerank(server: ServerState, results: Sequence[ResultT], argument: Mapping[str, Any]) -> list[ResultT]:
+def rerank[ResultT: Row | RowGroup](
+    server: ServerState, results: Sequence[ResultT], argument: Mapping[str, Any]
+) -> list[ResultT]:
     """Sort results by the reranker's scores, best first. A missing value is scored as ""."""
     reranker = require_function(server.reranker, "reranker", "reranker", "word_reranker")
     if not results:
@@ -64,7 +66,9 @@ def rerank(server: ServerState, results: Sequence[ResultT], argument: Mapping[st
     return [replace(result, rerank_score=score) for score, result in ranked]
 
 
-def generate(server: ServerState, results: Sequence[ResultT], argument: Mapping[str, Any]) -> list[ResultT]:
+def generate[ResultT: Row | RowGroup](
+    server: ServerState, results: Sequence[ResultT], argument: Mapping[str, Any]
+) -> list[ResultT]:
     """Add generated texts to search results: `singleResult` to each result, and `groupedResult` to the first."""
     generator = require_function(server.generator, "generative", "generator", "echo_generator")
     single: Mapping[str, Any] = argument.get("singleResult") or {}

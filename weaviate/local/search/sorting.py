@@ -6,7 +6,7 @@ import sys
 from functools import partial
 from itertools import islice, takewhile
 from operator import attrgetter
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import base_type_of, data_type_of, is_reference
 from weaviate._core.tokenization import lower_case
@@ -123,7 +123,7 @@ def check_page(offset: int, limit: int, maximum: int) -> None:
 # even one function call for each would double the time. Objects without a value are lower than all others.
 
 
-Scan: TypeAlias = "Callable[[Split, Iterable[StoredObject]], None]"
+type Scan = Callable[[Split, Iterable[StoredObject]], None]
 ALPHABET = 128
 """The most code points to try on each side of a letter."""
 LAST_SECOND = "9999-12-31T23:59:59Z"
