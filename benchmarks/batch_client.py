@@ -6,18 +6,14 @@ KIND is "list", "numpy" (from the folder NUMPY) or "references". Prints microsec
 item, and the growth of the peak of memory in MB.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import resource
 import sys
 import time
 import warnings
-from typing import TYPE_CHECKING, Any
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
+from collections.abc import Callable
+from typing import Any
 
 BATCH_SIZE = 100
 WARM_UP = 500

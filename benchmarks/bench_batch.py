@@ -4,18 +4,14 @@
 both clients alternate. The server echoes what it gets as Weaviate does, and takes little time.
 """
 
-from __future__ import annotations
-
 import http.client
 from contextlib import ExitStack
 from itertools import product
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from benchmarks.harness import ROOT, Case, environment, installed, print_table, run_rounds, stub_server
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 ROUNDS = 7
 

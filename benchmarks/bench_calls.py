@@ -4,8 +4,6 @@ The server answers at once, so only the client is measured. Rounds of both clien
 the HTTP engine of ours, which sends ready-made requests. No client that uses it can cost less.
 """
 
-from __future__ import annotations
-
 import json
 from statistics import median
 

@@ -3,8 +3,6 @@
 Each process measures itself, after a warm-up; rounds of all cases alternate.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 import tempfile

@@ -1,7 +1,5 @@
 """How long `scripts/codegen` takes, in a checkout whose generated code is current."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from statistics import median

@@ -7,8 +7,6 @@ Needs the binary of the newest server, as the tests do. `counts_client.py` has t
     python -m benchmarks.bench_counts [COMMIT] --max-growth 1 --explain "a sorted page"
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import subprocess

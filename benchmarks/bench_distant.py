@@ -3,8 +3,6 @@
 Needs the binary of the newest server, as the tests do. `server_client.py` has the works.
 """
 
-from __future__ import annotations
-
 from concurrent.futures import ThreadPoolExecutor
 
 from benchmarks.bench_server import HEADER, Table, Work, measure_table, print_tables

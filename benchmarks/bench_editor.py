@@ -7,26 +7,21 @@ has given up is fast. Needs Linux.
     python -m benchmarks.bench_editor --sizes 10 60 --server basedpyright
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import subprocess
 import sys
 import tempfile
+from collections.abc import Generator, Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING
 
 from benchmarks import type_check_programs
 from benchmarks.bench_type_checks import Contender, project
 from benchmarks.harness import environment, print_table
 from tests.support.language_servers import LanguageServer, started
-
-if TYPE_CHECKING:
-    from collections.abc import Generator, Iterator
 
 WARM_UP_EDITS = 3
 EDITED_FUNCTIONS = {

@@ -7,8 +7,6 @@ That server is a real one behind a relay, so it needs the binary of the newest s
     python -m benchmarks.bench_embed --rows 200 --distant 500 --rounds 1 --streamed 1000 5000
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 import tempfile

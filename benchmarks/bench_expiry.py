@@ -5,20 +5,19 @@ Needs the binary of a server, as the tests do. The server deletes nothing meanwh
     python -m benchmarks.bench_expiry --version 1.37 --size 30000 --expired 0,300,15000
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import runpy
 import sys
 import tempfile
 import time
+from collections.abc import Callable
 from contextlib import ExitStack
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from random import Random
 from statistics import median
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate_codegen.cli import main as codegen
 
@@ -26,9 +25,6 @@ import weaviate
 from benchmarks.harness import print_table
 from tests.support import servers
 from weaviate.embedded import EmbeddedDB
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 RUNS = 200
 LIMIT = 10

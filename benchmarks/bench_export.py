@@ -3,8 +3,6 @@
 Needs the binary of the newest server, as the tests do. Each run is a process of its own.
 """
 
-from __future__ import annotations
-
 import sys
 import tempfile
 from contextlib import ExitStack

@@ -9,18 +9,17 @@ The number in a work's name is that of its objects, results, tenants or classes.
 of a list, and a text has ten times as many words. The requests of new processes and of version 4 are not counted.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import re
 import sys
 import tempfile
+from collections.abc import Callable, Generator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate_codegen.cli import main as codegen
 
@@ -44,9 +43,6 @@ from benchmarks.harness import ROOT, environment, print_table
 from tests.support import servers
 from tests.support.definitions import prop
 from weaviate.embedded.ports import free_ports
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Generator, Mapping, Sequence
 
 SMALL, LARGE = 12, 1500
 PAGE, LONG_PAGE = 7, 300

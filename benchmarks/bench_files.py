@@ -6,8 +6,6 @@ Only the client is measured: its CPU time during the import, and the peak of its
 the dataframe, so the table also has how much the import adds to the peak. `--sources` chooses the sources.
 """
 
-from __future__ import annotations
-
 import argparse
 import compileall
 import csv
@@ -16,20 +14,18 @@ import random
 import subprocess
 import sys
 import tempfile
+from collections.abc import Iterator
 from datetime import date, timedelta
 from importlib import import_module
 from itertools import product
 from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import weaviate
 from benchmarks.bench_release import LAST_RELEASE, write_sources
 from benchmarks.harness import ROOT, print_table
 from tests.support import servers
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 TYPES = {"name": "text", "city": "text", "quantity": "int", "price": "number", "fresh": "boolean", "delivered": "date"}
 CITIES = ("Leeds", "Málaga", "Köln", "York", "Åre")

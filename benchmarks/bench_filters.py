@@ -15,6 +15,7 @@ import sys
 import tempfile
 import time
 import warnings
+from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -31,8 +32,6 @@ from weaviate import classes as wv
 from weaviate.embedded import EmbeddedDB
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
     from weaviate.classes.expressions import Condition
     from weaviate.types import JsonObject
 

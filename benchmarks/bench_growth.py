@@ -20,6 +20,7 @@ import time
 import tracemalloc
 import warnings
 from collections import Counter
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -40,8 +41,6 @@ from weaviate.exceptions import WeaviateBaseError
 from weaviate.warnings import WeaviateWarning
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
     from weaviate.classes.expressions import Condition
     from weaviate.types import JsonObject
 

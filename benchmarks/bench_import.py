@@ -4,17 +4,12 @@ Both clients run in environments of their own, which hold what they need at run 
 above a bare interpreter of the same environment.
 """
 
-from __future__ import annotations
-
 import json
 import subprocess
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING
 
 from benchmarks.harness import Case, above, clean_environ, environment, print_table, run_rounds, stub_server
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 ROUNDS = 15
 

@@ -7,19 +7,15 @@ Wall time is what a user waits, and what a busy machine multiplies; CPU time is 
 has one thread.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 import tempfile
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from benchmarks.harness import ROOT, Case, environment, print_table, run_rounds
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
 
 Figures = dict[str, Any]
 

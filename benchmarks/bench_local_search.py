@@ -7,27 +7,23 @@ The data are in a file: 384 floats, 50 words of 50,000 with a Zipf distribution,
 categories. Queries have six such words and return ten objects. qdrant-client can't sort by strings.
 """
 
-from __future__ import annotations
-
 import gc
 import os
 import sys
 import tempfile
 import time
 import warnings
+from collections.abc import Callable, Iterable, Iterator
 from datetime import UTC, datetime
 from functools import partial
 from importlib import import_module
 from importlib.util import find_spec
 from statistics import median
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import weaviate
 from benchmarks.harness import print_table
 from benchmarks.local_library import ONE_THREAD
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator
 
 type Row = dict[str, Any]
 type Searches = dict[str, Callable[[Row], list[Any]]]

@@ -15,6 +15,7 @@ import re
 import sys
 import tempfile
 import time
+from collections.abc import Callable
 from contextlib import ExitStack
 from dataclasses import dataclass, field
 from functools import partial
@@ -31,8 +32,6 @@ from tests.support.definitions import prop
 from weaviate.embedded import EmbeddedDB
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
     from weaviate.types import JsonObject
 
 PAGE_SIZE = 20

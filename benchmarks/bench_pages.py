@@ -11,21 +11,19 @@ from __future__ import annotations
 import re
 import sys
 import time
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING
 
-from benchmarks.bench_server import HEADER, Table, Work, at_distance, measure, server, workers
+from benchmarks.bench_server import HEADER, Table, Work, Worker, at_distance, measure, server, workers
 from benchmarks.harness import print_table
 from benchmarks.server_client import CATEGORY, HIGHEST_PRICE, PAGE_SIZE, PAGES
 from tests.support import servers
 from weaviate.util import generate_uuid5
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping, Sequence
-
     import weaviate
-    from benchmarks.bench_server import Worker
     from weaviate.types import JsonObject
 
 OFFERS, SELLERS = 10_000, 500

@@ -4,15 +4,10 @@ Ours checks every value against the server's description while it builds; v3 joi
 process measures itself, after a warm-up, and prints microseconds; rounds of both clients alternate.
 """
 
-from __future__ import annotations
-
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING
 
 from benchmarks.harness import MEASURE, Case, environment, print_table, run_rounds, stub_server
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 ROUNDS = 9
 

@@ -16,6 +16,7 @@ import sys
 import tempfile
 import time
 import warnings
+from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -30,8 +31,6 @@ from tests.support import servers
 from weaviate.embedded import EmbeddedDB
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
     from weaviate.types import JsonObject
 
 RUNS = 5

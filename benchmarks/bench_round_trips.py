@@ -6,8 +6,6 @@ Needs the binary of the newest server, as the tests do. `round_trip_client.py` h
     python -m benchmarks.bench_round_trips --rounds 1 --distances 20
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 import tempfile

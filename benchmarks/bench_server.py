@@ -13,8 +13,6 @@ Where the client's time goes, for whoever wants to reduce it:
   which may reuse a list, takes another sixth.
 """
 
-from __future__ import annotations
-
 import json
 import random
 import re
@@ -22,12 +20,13 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Callable, Generator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 import weaviate
 from benchmarks.harness import ROOT, clean_environ, environment, installed, print_table
@@ -36,9 +35,6 @@ from tests.support import servers
 from tests.support.relay import AUTHORITY, Relay
 from weaviate.embedded import EmbeddedDB
 from weaviate.embedded.ports import free_ports
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Generator, Mapping, Sequence
 
 HEADER = ("", "client", "wall", "ratio", "CPU", "ratio")
 WITHOUT_SLOW_INDEXES = {

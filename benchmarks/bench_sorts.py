@@ -12,19 +12,17 @@ import argparse
 import heapq
 import sys
 import time
+from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from benchmarks.bench_pages import offer
-from benchmarks.bench_server import HEADER, Table, Work, measure, server, workers
+from benchmarks.bench_server import HEADER, Table, Work, Worker, measure, server, workers
 from benchmarks.harness import print_table
 from benchmarks.server_client import PAGE_SIZE, PAGES
 from tests.support import servers
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     import weaviate
-    from benchmarks.bench_server import Worker
 
 NEWEST_FIRST = Work("newest first", 15, PAGES)
 TABLE = Table(

@@ -7,8 +7,6 @@ stores can't hold that, so their documents lack the key there. Needs the binary 
     python -m benchmarks.bench_stores --documents 2000 --rounds 2 --frameworks haystack
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 import tempfile

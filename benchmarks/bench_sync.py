@@ -7,8 +7,6 @@ Each run has a process of its own.
     python -m benchmarks.bench_sync --sizes 5000 --rounds 1
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

@@ -3,8 +3,6 @@
 Needs the binary of the newest server, as the tests do. All forms are imported in turn, by messages and by the REST API.
 """
 
-from __future__ import annotations
-
 import sys
 import tempfile
 import time

@@ -7,8 +7,6 @@ mypy has a warm cache, and the other checkers keep none. The benchmark fails if 
     python -m benchmarks.bench_type_checks --sizes 1 60 --checkers mypy ty --folder build/type-checks
 """
 
-from __future__ import annotations
-
 import argparse
 import io
 import json

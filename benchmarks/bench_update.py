@@ -7,8 +7,6 @@ To save time, the loop changes a tenth as many objects, in the same class. The r
 For another number of objects, run `python -m benchmarks.bench_update 20000`.
 """
 
-from __future__ import annotations
-
 import sys
 import tempfile
 from contextlib import ExitStack

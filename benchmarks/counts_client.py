@@ -6,16 +6,15 @@ import gc
 import json
 import sys
 from collections import Counter
+from collections.abc import Callable
 from pathlib import Path
+from types import FrameType
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import weaviate
 from weaviate import classes as wv
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from types import FrameType
-
     from weaviate.gql.get import GetBuilder
 
 TYPES = {"number": "int", "title": "text", "category": "text", "price": "number", "added": "date"}

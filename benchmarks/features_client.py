@@ -11,8 +11,6 @@ wall and CPU time of one run in milliseconds, and its requests. Only what a work
 Each work is written once, as a coroutine. With a blocking client it never waits, and runs without an event loop.
 """
 
-from __future__ import annotations
-
 import asyncio
 import csv
 import json
@@ -23,6 +21,7 @@ import subprocess
 import sys
 import time
 import warnings
+from collections.abc import Coroutine, Generator, Iterable, Sequence, Sized
 from contextlib import AsyncExitStack, contextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from functools import cache
@@ -30,11 +29,8 @@ from hashlib import shake_128
 from importlib import import_module
 from inspect import isawaitable
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 from uuid import UUID, uuid4
-
-if TYPE_CHECKING:
-    from collections.abc import Coroutine, Generator, Iterable, Sequence, Sized
 
 type Row = dict[str, Any]
 

@@ -4,23 +4,18 @@ Times of one machine at one moment say little. Rounds run every case once, in an
 slows the machine down meets all of them; a case is then given as its median and as a ratio to another of the same run.
 """
 
-from __future__ import annotations
-
 import os
 import resource
 import subprocess
 import sys
 import time
+from collections.abc import Generator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING
 
 from benchmarks import recorded_runs
-
-if TYPE_CHECKING:
-    from collections.abc import Generator, Sequence
 
 ROOT = Path(__file__).parents[1]
 

@@ -14,13 +14,12 @@ import random
 import resource
 import sys
 import time
+from collections.abc import Callable
 from functools import partial
 from statistics import median
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
     from weaviate import Client
     from weaviate.gql.get import GetBuilder
 

@@ -5,19 +5,15 @@ also writes the figures into the tables of `docs/performance.md` and `benchmarks
 sentence on speed in `README.md`.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import platform
 import re
 import sys
+from collections.abc import Sequence
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
+from typing import Any
 
 ROOT = Path(__file__).parents[1]
 

@@ -5,18 +5,14 @@
 Reads lines as `server_client.py` does, and prints the wall and CPU time of each call in milliseconds.
 """
 
-from __future__ import annotations
-
 import sys
 import time
 import warnings
+from collections.abc import Callable, Iterable
 from hashlib import shake_128
 from importlib import import_module
 from itertools import count
-from typing import TYPE_CHECKING, Any
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
+from typing import Any
 
 SIZE, DIMENSIONS = 5000, 128
 CONNECT = "connect, and a typed search"

@@ -10,24 +10,20 @@ times, and prints the wall and CPU time of one run in milliseconds. Vectors, fil
 With "answers" in place of the number, it prints the rows of all pages of that work as JSON.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import random
 import sys
 import time
 import warnings
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, field
 from functools import cache, partial
 from importlib import import_module
 from itertools import cycle
 from string import ascii_lowercase
-from typing import TYPE_CHECKING, Any
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
+from typing import Any
 
 DIMENSIONS, BATCH_SIZE, NOTES = 768, 1000, 5000
 FIELDS = ["title", "number"]

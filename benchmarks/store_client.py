@@ -3,8 +3,6 @@
 It reads lines of the form "RUNS WORK", and prints the wall and CPU time of one run in milliseconds.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import sys

@@ -3,8 +3,6 @@
 In a call, `#` stands for the number of its class. `TENANT` and `.WITH_TENANT` stay only if that class has tenants.
 """
 
-from __future__ import annotations
-
 CALLS = 30
 PROPERTIES = {
     "title": "text",

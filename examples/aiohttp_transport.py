@@ -4,8 +4,6 @@ python examples/aiohttp_transport.py                          # a server inside 
 python examples/aiohttp_transport.py http://localhost:8080    # a running Weaviate
 """
 
-from __future__ import annotations
-
 import asyncio
 import sys
 

@@ -7,8 +7,6 @@ Each step prints its code, and then runs exactly that code. The tour works in a 
 creates one class, and deletes it at the end.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -5,8 +5,6 @@
 With a URL, the examples use that server in place of local mode, and leave their articles there.
 """
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

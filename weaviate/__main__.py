@@ -1,7 +1,5 @@
 """`python -m weaviate`: see `weaviate.cli`."""
 
-from __future__ import annotations
-
 import sys
 
 from weaviate.cli.command_line import main

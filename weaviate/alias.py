@@ -1,20 +1,16 @@
 """`client.alias`: aliases, which are alternative names for classes."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, TypeVar
+from typing import TypeVar
 
 from weaviate._core.arguments import class_name_of
 from weaviate._server.catalog import resolve_if_visible
 from weaviate.connect import operations
+from weaviate.connect.connection import Connection
+from weaviate.connect.flow import Flow
 from weaviate.connect.operations import require_server, typed_or_none, typed_result
 from weaviate.exceptions import UnexpectedStatusCodeException
-
-if TYPE_CHECKING:
-    from weaviate.connect.connection import Connection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import ClassName
+from weaviate.types import ClassName
 
 __all__ = ["Alias", "Aliases"]
 

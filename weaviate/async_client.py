@@ -6,25 +6,24 @@ import asyncio
 import threading
 from functools import partial
 from inspect import iscoroutinefunction
-from typing import TYPE_CHECKING, Self
+from typing import TYPE_CHECKING, Self, TypeAlias, TypeIs
 
 from weaviate._core.arguments import type_name
 from weaviate.aio.client_members import AsyncClientMembers
+from weaviate.client import ServerArguments
+from weaviate.config import Config
 from weaviate.connect import startup
+from weaviate.connect.authentication import ClientAuth
 from weaviate.connect.connection import AsyncConnection
+from weaviate.connect.identity_provider import TransportFactory
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.tracebacks import HiddenSecrets
-from weaviate.connect.transport import ThreadTransport
+from weaviate.connect.transport import AsyncTransport, ThreadTransport, Timeouts
 
 if TYPE_CHECKING:
-    from typing import TypeAlias, TypeIs, TypeVar
+    from typing import TypeVar
 
-    from weaviate.client import ServerArguments
-    from weaviate.config import Config
-    from weaviate.connect.authentication import ClientAuth
-    from weaviate.connect.identity_provider import TransportFactory
     from weaviate.connect.operations import AsyncRestApi
-    from weaviate.connect.transport import AsyncTransport, Timeouts
     from weaviate.connect.user_transport import AsyncHttpxTransport
 
     AsyncioTransport: TypeAlias = AsyncTransport | AsyncHttpxTransport

@@ -10,8 +10,6 @@ A pickled client contains its functions for keys, tokens and headers. `pickle` n
 whereas Ray also takes a lambda.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, TypeAlias

@@ -10,17 +10,16 @@ of a condition among the others, 1 by default. A negative weight ranks objects l
 
 from __future__ import annotations
 
+from datetime import date, timedelta
 from typing import TYPE_CHECKING, Any
 
+from weaviate.classes.expressions import DateExpression, IntExpression, NumberExpression
+from weaviate.classes.typed_conditions import Condition
 from weaviate.exceptions import QueryTypeError
+from weaviate.types import AnyDict, JsonObject
 
 if TYPE_CHECKING:
-    from datetime import date, timedelta
-
-    from weaviate.classes.expressions import DateExpression, IntExpression, NumberExpression
-    from weaviate.classes.typed_conditions import Condition
     from weaviate.gql.ranking_arguments import Curve, Modifier
-    from weaviate.types import AnyDict, JsonObject
 
 __all__ = ["filter", "numeric_decay", "property_value", "time_decay"]
 

@@ -6,19 +6,14 @@ writes a wheel named `weaviate-client` to DIR. It has no code and depends on wea
 packages' requirement for that version of weaviate-client, so installers don't overwrite this package with the original.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import re
 import zipfile
+from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from weaviate._core.terminal import CommandParser, escape_unknown_characters
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
 
 NAME = "weaviate-client"
 LAST_RELEASE = "3.26.7"

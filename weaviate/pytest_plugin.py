@@ -5,14 +5,13 @@ PYTEST_DONT_REWRITE: pytest need not warn if this module was imported before it 
 
 from __future__ import annotations
 
+from collections.abc import AsyncIterator, Callable, Iterator
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, cast
 
 import pytest
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Callable, Iterator
-
     from weaviate.async_client import AsyncClient
     from weaviate.client import Client
     from weaviate.local import RunningServer

@@ -3,8 +3,6 @@
 At run time, these clients are `Client` and `AsyncClient`. So `help()` shows the typed examples of those classes.
 """
 
-from __future__ import annotations
-
 from textwrap import indent
 
 _TYPED_CLIENT = '''\

@@ -4,10 +4,9 @@ A change is breaking if code written for the old version can fail on the new one
 removed enum value breaks code that sends it, an optional property breaks code that reads it.
 """
 
-from __future__ import annotations
-
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from weaviate_codegen import omissions
 from weaviate_codegen.errors import CodegenError
@@ -16,12 +15,7 @@ from weaviate_codegen.graphql.introspection import parent
 from weaviate_codegen.installed import newest_snapshot, shipped_folder
 from weaviate_codegen.rest import openapi
 from weaviate_codegen.rest.openapi import operations, resolve
-from weaviate_codegen.source import is_url, read_json
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping, Sequence
-
-    from weaviate_codegen.source import Access
+from weaviate_codegen.source import Access, is_url, read_json
 
 Json = dict[str, Any]
 

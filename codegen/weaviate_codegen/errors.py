@@ -1,7 +1,5 @@
 """The exceptions of this program, and JSON pointers for the place of an error."""
 
-from __future__ import annotations
-
 
 class CodegenError(Exception):
     """An error that ends the program with a message. `where` is a JSON pointer, a path or a URL."""

@@ -1,7 +1,5 @@
 """Generates the typed class of `weaviate.frameworks`. Its schema is a stored format: users' classes have it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from weaviate_codegen.classes.module import module

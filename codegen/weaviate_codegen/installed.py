@@ -1,7 +1,5 @@
 """Finds the snapshots that come with this program. It needs none of the packages of the extra `codegen`."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 

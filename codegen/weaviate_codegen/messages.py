@@ -19,6 +19,7 @@ import re
 import subprocess
 import sys
 import tempfile
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from importlib import import_module
 from keyword import iskeyword
@@ -30,14 +31,10 @@ from weaviate_codegen import omissions
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.installed import newest_snapshot
 from weaviate_codegen.official_client import descriptors_in, is_official_client
-from weaviate_codegen.output import base_for_keywords, braces, constant, header, strings, table
+from weaviate_codegen.output import Files, base_for_keywords, braces, constant, header, strings, table
 from weaviate_codegen.source import read_json
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from weaviate_codegen.output import Files
-
     Json = dict[str, Any]
 
 MAIN_FILE = "v1/weaviate.proto"

@@ -3,9 +3,7 @@
 Where possible, a feature is shown as the client call that uses it.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Mapping
 
 from weaviate_codegen import messages
 from weaviate_codegen.diff import diff
@@ -14,11 +12,7 @@ from weaviate_codegen.graphql.introspection import parent, steps
 from weaviate_codegen.installed import newest_snapshot
 from weaviate_codegen.rest import openapi
 from weaviate_codegen.rest.names import name_operations
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from weaviate_codegen.whole_api import WholeApi
+from weaviate_codegen.whole_api import WholeApi
 
 
 def news(api: WholeApi) -> list[str]:

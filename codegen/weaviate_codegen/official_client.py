@@ -1,7 +1,5 @@
 """The message definitions inside weaviate-client 4. Its modules are parsed, never imported."""
 
-from __future__ import annotations
-
 import ast
 import zipfile
 from pathlib import Path, PurePosixPath

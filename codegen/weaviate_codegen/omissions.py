@@ -4,17 +4,13 @@ A translation calls `omit` for such a part and goes on. The commands collect the
 Elsewhere `omit` raises, so `scripts/codegen` writes all of the built-in packages or nothing.
 """
 
-from __future__ import annotations
-
 import json
+from collections.abc import Generator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate_codegen.errors import CodegenError
-
-if TYPE_CHECKING:
-    from collections.abc import Generator, Mapping
 
 _KEY = "x-omitted"
 _lines: ContextVar[list[str] | None] = ContextVar("omissions", default=None)

@@ -3,18 +3,14 @@
 Their keys are read from the parsers of the commands, so each option is a key.
 """
 
-from __future__ import annotations
-
 import argparse
 import tomllib
+from collections.abc import Callable, Collection, Mapping
 from difflib import get_close_matches
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NoReturn, cast
+from typing import Any, NoReturn, cast
 
 from weaviate_codegen.errors import CodegenError
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Mapping
 
 _TOOL = "tool.weaviate-codegen"
 

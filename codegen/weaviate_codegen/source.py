@@ -1,7 +1,6 @@
 """Reads JSON documents from files and servers."""
 
-from __future__ import annotations
-
+import argparse
 import asyncio
 import ipaddress
 import json
@@ -9,7 +8,7 @@ import ssl
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlsplit
 from urllib.request import getproxies
 
@@ -19,9 +18,6 @@ from weaviate._core.python_schema import is_python_schema, load_python_schema
 from weaviate._core.terminal import HEADER_HELP, read_header, read_variable
 from weaviate.version import __version__
 from weaviate_codegen.errors import CodegenError, StatusError
-
-if TYPE_CHECKING:
-    import argparse
 
 TOTAL_SECONDS = 60.0
 MAX_BYTES = 64 * 2**20

@@ -1,32 +1,25 @@
 """`weaviate-codegen all`: REST operations, query types and messages of one server, as one package."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 from weaviate_codegen import messages
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.graphql import document, package
+from weaviate_codegen.graphql.document import Document
 from weaviate_codegen.graphql.from_messages import all_documents, descriptions_in, with_messages, without
 from weaviate_codegen.graphql.history import document_at
 from weaviate_codegen.installed import shipped_folder, version_numbers
 from weaviate_codegen.messages import Description
 from weaviate_codegen.official_client import is_official_client
 from weaviate_codegen.omissions import keep_installed_type
-from weaviate_codegen.output import header
+from weaviate_codegen.output import Files, header
 from weaviate_codegen.rest import generate as rest
 from weaviate_codegen.rest import openapi
-from weaviate_codegen.source import endpoint
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-    from pathlib import Path
-
-    from weaviate_codegen.graphql.document import Document
-    from weaviate_codegen.output import Files
-    from weaviate_codegen.source import Access
+from weaviate_codegen.source import Access, endpoint
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,12 +1,7 @@
 """Wraps the long lines of stubs, at their brackets."""
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
+from collections.abc import Iterator
 
 WIDTH = 120
 

@@ -7,8 +7,6 @@
     python -m examples.typed_library http://localhost:8080    on a server, whose classes of these names it replaces
 """
 
-from __future__ import annotations
-
 import sys
 from datetime import UTC, datetime
 from pathlib import Path

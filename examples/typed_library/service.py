@@ -6,8 +6,9 @@ WEAVIATE_URL=http://localhost:8080 uvicorn examples.typed_library.service:app
 from __future__ import annotations
 
 import os
+from collections.abc import AsyncGenerator
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from fastapi import Depends, FastAPI, Request
 from pydantic import BaseModel
@@ -15,9 +16,6 @@ from pydantic import BaseModel
 import weaviate
 
 from .library import Article, Author
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncGenerator
 
 
 class Hit(BaseModel):

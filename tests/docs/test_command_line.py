@@ -1,19 +1,13 @@
 """The commands of docs/reference/command-line.md run, in their order, with local mode in place of the servers."""
 
-from __future__ import annotations
-
 import shlex
 from contextlib import ExitStack
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
 
 from tests.support.local_mode import serving
 from weaviate.cli.command_line import main
-
-if TYPE_CHECKING:
-    import pytest
 
 PAGE = Path(__file__).parents[2] / "docs" / "reference" / "command-line.md"
 SERVERS = {

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qs, urlsplit
 
 from tests.support.real_values import is_missorted
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
     from tests.local.random_objects import Request
 
 

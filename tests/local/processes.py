@@ -1,18 +1,13 @@
 """Runs `python -m weaviate.local` in tests."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from tests.support.tools import environment
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
 
 READY = re.compile(r"Weaviate 1\.41\.3 in local mode is ready at (http://\S+) \((.+)\)\n")
 

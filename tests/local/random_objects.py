@@ -1,20 +1,16 @@
 """Random schemas, objects and references for `explore`."""
 
-from __future__ import annotations
-
 import base64
+from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlencode
 
 from hypothesis import strategies as st
 
 from tests.support.definitions import prop, uid
 from tests.support.real_values import POOL
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
 
 WORDS = ["quick", "Brown", "fox", "dog", "the", "a", "news", "Ünï", "x1", "lazy-dog", "中文", "and"]
 SCALARS = ["text", "int", "number", "boolean", "date", "uuid"]

@@ -1,7 +1,5 @@
 """Random filters, searches and GraphQL queries for `explore`."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from typing import Any

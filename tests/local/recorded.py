@@ -13,8 +13,6 @@ To add a step, write it without `answer` and ask a server: `python -m tests.loca
 deletes every class of that server. It must have no backups, and `BACKUP_FILESYSTEM_PATH` at a folder `backups`.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import re

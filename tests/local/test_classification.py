@@ -1,7 +1,5 @@
 """kNN classification through the client."""
 
-from __future__ import annotations
-
 import pytest
 
 import weaviate

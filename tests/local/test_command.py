@@ -1,10 +1,8 @@
 """`python -m weaviate.local`: arguments, environment variables, start and end."""
 
-from __future__ import annotations
-
 import signal
 import socket
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import httpx
 import pytest
@@ -14,9 +12,6 @@ from tests.support.stand_ins import exchange_with
 from tests.support.tools import environment, run_python
 
 from .processes import run, serving
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = pytest.mark.tools
 

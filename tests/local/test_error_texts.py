@@ -1,7 +1,5 @@
 """Error texts that programs look for. All other texts of local mode may change."""
 
-from __future__ import annotations
-
 import pytest
 
 import weaviate

@@ -1,19 +1,14 @@
 """Clients with a file after a fork: only the parent process can use it, and its writes are safe."""
 
-from __future__ import annotations
-
 import os
 import signal
 import sqlite3
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 import weaviate
 from tests.support.tools import environment, run_python
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = [pytest.mark.tools, pytest.mark.skipif(not hasattr(os, "fork"), reason="this platform has no fork")]
 

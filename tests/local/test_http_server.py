@@ -1,13 +1,11 @@
 """Local mode over HTTP: connections, bodies, API keys, and malformed requests."""
 
-from __future__ import annotations
-
 import http.client
 import json
 import socket
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -16,9 +14,6 @@ from tests.support.web_servers import running
 from weaviate.local.http_server import HttpServer
 from weaviate.local.server import Server
 from weaviate.local.server_settings import Settings
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 
 @contextmanager

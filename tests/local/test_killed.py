@@ -1,19 +1,14 @@
 """A process that is killed during an import: its file has every object that was acknowledged, and only whole batches."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 import weaviate
 from tests.support.definitions import uid
 from tests.support.tools import environment
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = pytest.mark.tools
 

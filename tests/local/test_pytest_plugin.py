@@ -1,7 +1,5 @@
 """The fixture `weaviate_local` for the tests of applications."""
 
-from __future__ import annotations
-
 import tomllib
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Fusion of lists, numbers as the server writes them, and what indexes remember of texts."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.definitions import prop, uid

@@ -1,21 +1,16 @@
 """Local mode gives the answers that a real server gave to the same requests."""
 
-from __future__ import annotations
-
 import importlib.util
 import json
 import sys
 import warnings
-from typing import TYPE_CHECKING
 
 import pytest
 
+from tests.support.stand_ins import Exchange
 from weaviate.local import ProductionWarning
 
 from .recorded import RECORDINGS, Step, ask, difference, load
-
-if TYPE_CHECKING:
-    from tests.support.stand_ins import Exchange
 
 SCENARIOS = {name: steps for path in RECORDINGS for name, steps in load(path).items()}
 LONG = {"filters on text", "filters on values"}

@@ -1,7 +1,5 @@
 """The rules that a query is checked by."""
 
-from __future__ import annotations
-
 import pytest
 from graphql import build_schema, parse, specified_rules, validate
 from hypothesis import given, settings

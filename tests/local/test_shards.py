@@ -1,17 +1,13 @@
 """Shards: their number, their statuses, and read-only shards."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import pytest
 
 from tests.support.definitions import prop, uid
 from tests.support.stand_ins import Exchange, exchange_with
 from weaviate.local import LocalTransport
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 READ_ONLY = "the shard is read-only: set its status to READY to write"
 FIRST, SECOND, UNKNOWN = uid(1), uid(2), uid(9)

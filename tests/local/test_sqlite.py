@@ -1,7 +1,5 @@
 """Clients with a file: what it keeps, who can open it, and errors."""
 
-from __future__ import annotations
-
 import sqlite3
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path

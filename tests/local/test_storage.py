@@ -1,7 +1,5 @@
 """Columns of vectors, indexes of terms, partitions."""
 
-from __future__ import annotations
-
 from hypothesis import given
 from hypothesis import strategies as st
 

@@ -1,7 +1,5 @@
 """Tokenizers and dates."""
 
-from __future__ import annotations
-
 import pytest
 
 from weaviate._core.tokenization import PATTERN_TOKENIZERS, TOKENIZERS

@@ -1,7 +1,5 @@
 """`LocalTransport`: responses, threads, lazy imports, and requests with unexpected content."""
 
-from __future__ import annotations
-
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest

@@ -1,9 +1,9 @@
 """A file that can't be written, as on a full disk: the request fails as a whole, and can be sent again."""
 
-from __future__ import annotations
-
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -12,10 +12,6 @@ from tests.support.stand_ins import Exchange, exchange_with
 from weaviate.local import LocalTransport
 from weaviate.local.exchange import Refusal
 from weaviate.local.storage.store import Journal, Store
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 resource = pytest.importorskip("resource")
 

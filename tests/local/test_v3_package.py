@@ -1,7 +1,5 @@
 """The published weaviate-client 3.26 works with `python -m weaviate.local`."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

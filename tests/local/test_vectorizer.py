@@ -1,9 +1,9 @@
 """Texts as vectors: the user's function in the place of a server's module."""
 
-from __future__ import annotations
-
 import math
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -14,10 +14,6 @@ from tests.support.tools import environment, run_python
 from weaviate.local import HashingVectorizer, LocalTransport
 from weaviate.local.storage.collection import Collection
 from weaviate.local.vectorizer import text_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 PLACES = {"cat": [1.0, 0.0, 0.0], "dog": [0.6, 0.8, 0.0], "car": [0.0, 0.0, 1.0]}
 

@@ -1,7 +1,5 @@
 """Distances with and without numpy."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

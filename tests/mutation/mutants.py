@@ -3,8 +3,6 @@
 The changes are those of mutmut, and three that it lacks: a forgotten operand, element or statement.
 """
 
-from __future__ import annotations
-
 import ast
 import inspect
 import pkgutil

@@ -3,8 +3,6 @@
 `mutmut run` would skip properties, and start pytest again for each mutant.
 """
 
-from __future__ import annotations
-
 import gc
 import hashlib
 import mmap

@@ -6,8 +6,6 @@ Every second worker uses asyncio. Odd rounds start the workers up to a second ap
 killed while its class is read-only, and the workers have to finish its migration.
 """
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import logging

@@ -32,8 +32,6 @@ Two more checks get as much time each:
 * If the server has both query APIs, they answer alike.
 """
 
-from __future__ import annotations
-
 import argparse
 import gzip
 import json
@@ -42,12 +40,13 @@ import re
 import sys
 import time
 from collections import Counter
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from itertools import count
 from math import inf
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hypothesis import HealthCheck, Phase, given, seed, settings
 
@@ -61,9 +60,6 @@ from tests.search.stage import settings_of
 from tests.support import servers
 from tests.support.stand_ins import exchange_with
 from weaviate.exceptions import WeaviateBaseError
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
 
 RECORDINGS = Path(__file__).parents[1] / "search" / "recordings.json.gz"
 RECORDED = 250

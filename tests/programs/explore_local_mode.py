@@ -7,8 +7,6 @@ the server answers by chance, or fails because of a bug, are not made. `escaped_
 wrong about texts that JSON escapes.
 """
 
-from __future__ import annotations
-
 import itertools
 import json
 import re

@@ -15,6 +15,7 @@ import sys
 import tempfile
 import threading
 import time
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from random import Random
 from typing import TYPE_CHECKING, Any
@@ -23,16 +24,13 @@ import weaviate
 from tests.server.combinations.workbench import messages
 from tests.support.indexes import assert_searchable, missed_by_search
 from tests.support.servers import options, release_for
+from weaviate.aio.batch import AsyncBatch
+from weaviate.batch import Batch
 from weaviate.embedded import EmbeddedDB
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.util import generate_uuid5
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from weaviate.aio.batch import AsyncBatch
-    from weaviate.batch import Batch
-
     AddAll = Callable[["FragileServer", dict[str, list[float]]], tuple[Batch | AsyncBatch, int]]
 
 SETTINGS: dict[str, Any] = {"batch_size": 100, "dynamic": False, "num_workers": 4}

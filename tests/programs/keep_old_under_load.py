@@ -8,8 +8,6 @@ refused write only for those. No object is written twice, so that no later write
 every object of the new class. After a failure, the exit status is 1.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import logging

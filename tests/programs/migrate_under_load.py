@@ -14,8 +14,6 @@ class is read-only. A command must end within two minutes, so take a COUNT of so
 find every object of each class, unless the output has named that class. The program then follows the output's advice.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import logging

@@ -6,8 +6,6 @@ VERSION is a server version, such as 1.39. Every row must be stored once, with i
 it. Takes a minute or two.
 """
 
-from __future__ import annotations
-
 import os
 import signal
 import sys

@@ -6,8 +6,6 @@ Both clients run on each link, side by side, because they mostly wait. The serve
 The links have a round trip of 300 ms or 700 ms, or carry 2 Mbit/s. None of the 2,000 objects may be uploaded twice.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import random

@@ -1,17 +1,12 @@
 """Reads the upgrade steps of the changelog, and `breaks.toml`, which takes them as edits of recorded programs."""
 
-from __future__ import annotations
-
 import re
 import tomllib
+from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from tests.releases.releases import HERE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-    from pathlib import Path
 
 UPGRADE_SECTION = re.compile(r"^### What you must change\n(.*?)(?=^###? |\Z)", re.M | re.S)
 ADVICE = """\

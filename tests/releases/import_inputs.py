@@ -5,8 +5,6 @@
 writes imports.jsonl into that folder. `record.py` does it. After you add an input, run it with the last release.
 """
 
-from __future__ import annotations
-
 import gzip
 import json
 import logging

@@ -5,8 +5,6 @@
 `scripts/release` does it. The files are never edited afterward.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

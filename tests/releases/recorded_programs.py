@@ -1,7 +1,5 @@
 """Runs the recorded files of a release with today's code, and says what fails."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 import json
@@ -9,26 +7,21 @@ import logging
 import sys
 import tempfile
 import warnings
+from collections.abc import Iterator, Sequence
 from contextlib import chdir, contextmanager, redirect_stdout
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
 
 import weaviate
 from tests.docs import cheat_sheet, projects
-from tests.releases.breaks import upgraded
+from tests.releases.breaks import Break, upgraded
 from tests.releases.import_inputs import INPUTS, outcome
 from tests.releases.public_names import rest_names
 from tests.releases.releases import HERE, lost_names
 from tests.support.pages import blocks, serve_with_stand_ins, shown_output, uses_library
 from tests.support.tools import environment, run_python
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from tests.releases.breaks import Break
 
 
 def failures(release: Path, file: str, breaks: Sequence[Break]) -> list[str]:

@@ -1,12 +1,7 @@
 """The folders of released versions, and which public names today's code has lost."""
 
-from __future__ import annotations
-
+from collections.abc import Iterable
 from pathlib import Path
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
 
 HERE = Path(__file__).parent
 FORMATS = HERE / "formats"

@@ -1,24 +1,18 @@
 """The calls that aggregate: counts, groups, sums, and the most frequent texts."""
 
-from __future__ import annotations
-
 from collections import Counter
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest
 
 from tests.search.calls import STILL_ESCAPED, Call, uuids_of
-from tests.search.plain_answers import set_problem
+from tests.search.plain_answers import Contents, Row, set_problem
 from tests.search.program_parts import uid
 from tests.search.search_calls import Nearby
+from tests.search.searches import Search
 from tests.support.real_values import escaped
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from tests.search.plain_answers import Contents, Row
-    from tests.search.searches import Search
 
 DEFAULT_OCCURRENCES = 5
 

@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tests.search.aggregate_calls import Count
-from tests.search.calls import PlainDryRun, uuids_of
-from tests.search.plain_answers import conditions, filter_for
+from tests.search.calls import Call, PlainDryRun, uuids_of
+from tests.search.plain_answers import Contents, Row, conditions, filter_for
 from tests.search.search_calls import SearchWalk
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from tests.search.calls import Call
-    from tests.search.plain_answers import Contents, Row
     from tests.search.stage import Answer, Stage
 
 WORSE = "worse than plain"

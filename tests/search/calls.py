@@ -1,19 +1,22 @@
 """The calls that are checked. Each has its source code, which sets `result`, and says what is wrong with a result."""
 
-from __future__ import annotations
-
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import Any, ClassVar
 
 from tests.search.drawn_classes import TIMESTAMPS, hiding_date
-from tests.search.plain_answers import conditions, meaning_of, numbers_of, page_problem, set_problem
+from tests.search.plain_answers import (
+    Contents,
+    Row,
+    Sort,
+    conditions,
+    meaning_of,
+    numbers_of,
+    page_problem,
+    set_problem,
+)
 from tests.search.program_parts import uid
 from tests.support.real_values import LARGE_INTS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from tests.search.plain_answers import Contents, Row, Sort
 
 DEFAULT_LIMIT = 100
 DEFAULT_LIMIT_WITH_OFFSET = 10

@@ -1,24 +1,15 @@
 """The faults that a run accepts, and guesses at the cause of a finding."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
-from tests.search.calls import Get, KeyWalk, OffsetWalk, Page
-from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS
-from tests.search.plain_answers import RANGES, conditions, name_of, terms_of
+from tests.search.calls import Call, Get, KeyWalk, OffsetWalk, Page
+from tests.search.drawn_classes import DATA_TYPES, NUMERIC, WITHOUT_WORDS, Abilities
+from tests.search.plain_answers import RANGES, Contents, Row, conditions, name_of, terms_of
 from tests.search.search_calls import Groups
 from tests.support.real_values import LARGE_INTS, is_missorted
 from weaviate._core.definitions import DEFAULT_RESCORE_LIMIT
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from tests.search.calls import Call
-    from tests.search.drawn_classes import Abilities
-    from tests.search.plain_answers import Contents, Row
 
 
 @dataclass(frozen=True)

@@ -1,7 +1,5 @@
 """The same query through `/v1/graphql` and through search messages, and how the answers differ."""
 
-from __future__ import annotations
-
 import re
 import warnings
 from base64 import b64decode, b64encode

@@ -4,27 +4,22 @@ A case has a drawn class, and a second one for references to lead to. References
 own object and to deleted objects, and may repeat. All data are model-written.
 """
 
-from __future__ import annotations
-
 import io
 import tempfile
 import warnings
 from contextlib import redirect_stderr, redirect_stdout
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import weaviate
 from tests.search.calls import VALUE_KEYS
 from tests.search.drawn_calls import Filters, type_of
-from tests.search.drawn_classes import CaseRandom, draw_class, draw_row
+from tests.search.drawn_classes import Abilities, CaseRandom, draw_class, draw_row
+from tests.search.plain_answers import Row
 from tests.search.program_parts import remove, uid, write
 from weaviate.cli.command_line import main
 from weaviate.exceptions import WeaviateBaseError
-
-if TYPE_CHECKING:
-    from tests.search.drawn_classes import Abilities
-    from tests.search.plain_answers import Row
 
 QUESTIONS = 40
 TENANT = "shop"

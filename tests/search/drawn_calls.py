@@ -1,15 +1,13 @@
 """Draw filters and calls for a class. The shapes that the client has workarounds for come most often."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING
 
 from tests.search.aggregate_calls import Count
 from tests.search.calls import (
     DEFAULT_LIMIT,
     VALUE_KEYS,
+    Call,
     CursorWalk,
     Delete,
     DryRun,
@@ -21,18 +19,24 @@ from tests.search.calls import (
     Page,
     Update,
 )
-from tests.search.drawn_classes import EXPIRY_DATE, NUMERIC, PLACES, STOPWORDS, WORDS, draw_row, draw_value, hiding_date
+from tests.search.drawn_classes import (
+    EXPIRY_DATE,
+    NUMERIC,
+    PLACES,
+    STOPWORDS,
+    WORDS,
+    Abilities,
+    CaseRandom,
+    draw_row,
+    draw_value,
+    hiding_date,
+)
 from tests.search.exact_calls import with_exact
 from tests.search.expiry_calls import WAYS_TO_REFILL, Refill
-from tests.search.plain_answers import RANGES, terms_of
+from tests.search.plain_answers import RANGES, Row, Sort, terms_of
 from tests.search.program_parts import uid
 from tests.search.search_calls import DepthWalk, Groups, Nearby, SearchWalk
 from tests.search.searches import Searches
-
-if TYPE_CHECKING:
-    from tests.search.calls import Call
-    from tests.search.drawn_classes import Abilities, CaseRandom
-    from tests.search.plain_answers import Row, Sort
 
 WITH_LENGTH = ("text", "text[]", "int[]")
 

@@ -11,11 +11,10 @@ from typing import TYPE_CHECKING, Any
 
 from tests.search.calls import Call, Delete, Export, Iterate, Update
 from tests.search.drawn_classes import WORDS, draw_value
-from tests.search.plain_answers import filter_for, value_of
+from tests.search.plain_answers import Contents, Row, filter_for, value_of
 
 if TYPE_CHECKING:
     from tests.search.drawn_calls import Filters
-    from tests.search.plain_answers import Contents, Row
 
 OPERATORS = ["Equal", "NotEqual", "ContainsAny", "ContainsAll", "ContainsNone"]
 

@@ -1,15 +1,11 @@
 """Typed writes of single uuids, for which an expired object counts as missing."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from tests.search.calls import Import, values_of
+from tests.search.plain_answers import Contents
 from tests.search.program_parts import uid
-
-if TYPE_CHECKING:
-    from tests.search.plain_answers import Contents
 
 _CODES = {
     "raise": (

@@ -1,28 +1,21 @@
 """Run many cases, group their findings, shrink them, and print them as programs."""
 
-from __future__ import annotations
-
 import inspect
 import re
 import time
 from collections import Counter
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from math import inf
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from tests.search import program_parts
 from tests.search.calls import Call
-from tests.search.histories import CREATE, FLUSH, RESTART, Step, draw_case
+from tests.search.drawn_classes import Abilities
+from tests.search.histories import CREATE, FLUSH, RESTART, Case, Step, draw_case
 from tests.search.lowered_thresholds import LOWERED
 from tests.search.stage import ROOT_KEY
-from tests.search.verdicts import FINDINGS, LOCAL, Run
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator
-
-    from tests.search.drawn_classes import Abilities
-    from tests.search.histories import Case
-    from tests.search.verdicts import Verdict
+from tests.search.verdicts import FINDINGS, LOCAL, Run, Verdict
 
 FLUSH_SECONDS = 3
 LOCAL_EVERY = 4

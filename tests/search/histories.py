@@ -3,11 +3,9 @@
 A step is source code, so that a printed program is what ran. `client` makes the calls. `other` is a second client.
 """
 
-from __future__ import annotations
-
 from copy import deepcopy
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from tests.search.calls import Call, CursorWalk, KeyWalk
 from tests.search.drawn_calls import Calls, has_index, type_of
@@ -18,18 +16,16 @@ from tests.search.drawn_classes import (
     PAST,
     TIMESTAMPS,
     WITHOUT_WORDS,
+    Abilities,
     CaseRandom,
     draw_class,
     draw_property,
     draw_row,
     hiding_date,
 )
+from tests.search.plain_answers import Row
 from tests.search.program_parts import uid, vector
 from tests.search.search_calls import DepthWalk
-
-if TYPE_CHECKING:
-    from tests.search.drawn_classes import Abilities
-    from tests.search.plain_answers import Row
 
 RESTART = "restart()"
 FLUSH = "wait_for_flush()"

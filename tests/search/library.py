@@ -1,7 +1,5 @@
 """Classes and objects that the two query APIs are compared on: data of every type, and values at their edges."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, TypeAlias
 

@@ -1,22 +1,18 @@
 """What filters and sorts mean, in plain Python. It shares no code with the client or with local mode."""
 
-from __future__ import annotations
-
 import operator
 import re
 import unicodedata
 from collections import Counter
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime
 from fnmatch import fnmatchcase
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import Any, TypeAlias
 
 from tests.search.drawn_classes import PAST, TIMESTAMPS, hiding_date
 from tests.support.real_values import LARGE_INTS, escaped
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
 
 Row: TypeAlias = dict[str, Any]
 Sort: TypeAlias = tuple[tuple[str, str], ...]

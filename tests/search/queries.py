@@ -4,21 +4,16 @@ What a type does not say, such as which properties there are, `HINTS` and the cl
 into the tables later are compared without a change here.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
 import weaviate_graphql.tables as tables
 from hypothesis import strategies as st
+from weaviate_graphql.tables import Field
 
 from tests.local.random_queries import Name, call
 from tests.search.library import CLASSES, EDGES, SCENE, TENANTS
 from tests.support.definitions import uid
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from weaviate_graphql.tables import Field
 
 
 def as_stored(document: dict[str, Any]) -> dict[str, Any]:

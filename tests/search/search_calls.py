@@ -1,22 +1,15 @@
 """The calls that return the results of a search: its pages, its groups, and all objects within a distance."""
 
-from __future__ import annotations
-
 from collections import Counter
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from itertools import pairwise
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from tests.search.calls import STILL_ESCAPED, Get, uuids_of
-from tests.search.plain_answers import numbers_of, set_problem
+from tests.search.calls import STILL_ESCAPED, Call, Get, uuids_of
+from tests.search.plain_answers import Contents, Row, numbers_of, set_problem
+from tests.search.searches import Search
 from tests.support.real_values import LARGE_INTS, escaped
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from tests.search.calls import Call
-    from tests.search.plain_answers import Contents, Row
-    from tests.search.searches import Search
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,18 +1,12 @@
 """Keyword, hybrid and vector searches: their source code, the objects that they find, and how they are drawn."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from math import hypot
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
-from tests.search.drawn_classes import STOPWORDS, WORDS
-from tests.search.plain_answers import terms_of
+from tests.search.drawn_classes import STOPWORDS, WORDS, Abilities, CaseRandom
+from tests.search.plain_answers import Contents, Row, terms_of
 from tests.search.program_parts import vector
-
-if TYPE_CHECKING:
-    from tests.search.drawn_classes import Abilities, CaseRandom
-    from tests.search.plain_answers import Contents, Row
 
 
 @dataclass(frozen=True)

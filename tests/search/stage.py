@@ -1,30 +1,23 @@
 """Run the steps and calls of a drawn program, and read what its class holds."""
 
-from __future__ import annotations
-
 import time
 import warnings
 from contextlib import nullcontext, redirect_stdout, suppress
 from dataclasses import dataclass
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from unittest.mock import patch
 
 import weaviate
 from tests.search import program_parts
 from tests.search.calls import Call
-from tests.search.drawn_classes import TIMESTAMPS
-from tests.search.histories import EXPIRE, EXPIRY_GAP, Step
+from tests.search.drawn_classes import TIMESTAMPS, Abilities
+from tests.search.histories import EXPIRE, EXPIRY_GAP, Case, Step
 from tests.search.lowered_thresholds import LOWERED
-from tests.search.plain_answers import Contents
+from tests.search.plain_answers import Contents, Row
 from tests.support.servers import with_roles
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.server_settings import Settings
-
-if TYPE_CHECKING:
-    from tests.search.drawn_classes import Abilities
-    from tests.search.histories import Case
-    from tests.search.plain_answers import Row
 
 ROOT_KEY = "root-key"
 

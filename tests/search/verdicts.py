@@ -1,27 +1,19 @@
 """Run a case on a server and on local mode, and judge each call against plain Python."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Iterator
 from contextlib import ExitStack
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from tests.search.blame import OTHERWISE_WRONG, WORSE, WRONG, blame, is_explained, outcome_of
 from tests.search.calls import Call, uuids_of, values_of
 from tests.search.causes import BROKEN_GEO_INDEX, FAILED_INDEX_BUILD, Circumstances, known_fault, suspect
-from tests.search.drawn_classes import LOCAL_VERSION
-from tests.search.histories import CREATE, EXPIRE, FLUSH, RESTART, Step
-from tests.search.plain_answers import Contents, numbers_of, token_changes, with_empty_token, with_large_ints
+from tests.search.drawn_classes import LOCAL_VERSION, Abilities
+from tests.search.histories import CREATE, EXPIRE, FLUSH, RESTART, Case, Step
+from tests.search.plain_answers import Contents, Row, numbers_of, token_changes, with_empty_token, with_large_ints
 from tests.search.stage import Answer, Stage
 from weaviate.exceptions import WeaviateBaseError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from tests.search.drawn_classes import Abilities
-    from tests.search.histories import Case
-    from tests.search.plain_answers import Row
 
 WRONG_WRITE = "wrong write"
 WRONG_WRITE_OF_SERVER = "wrong write, as plain is"

@@ -6,6 +6,7 @@ docs/development/tests.md shows the table.
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Literal
 
@@ -13,8 +14,6 @@ from tests.support import local_mode, servers
 from tests.support.servers import CLOUD_SETTINGS, FIRST_WITHOUT_GRAPHQL, NEWEST, ONLY
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     import pytest
 
 NO_GRAPHQL = {"DISABLE_GRAPHQL": "true"}

@@ -1,18 +1,13 @@
 """`AsyncClient` with the methods of `Client`, so that the tests of the blocking client run on both."""
 
-from __future__ import annotations
-
 import asyncio
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import contextmanager
 from inspect import isawaitable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import weaviate
 from weaviate.data.export import AsyncExport
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 
 @contextmanager

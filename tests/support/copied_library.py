@@ -1,14 +1,10 @@
 """Classes with every data type, named vectors, references and tenants, for tests of `weaviate copy`."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from typing import Any
 
 import weaviate
 from weaviate import Tenant, TenantActivityStatus
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
 
 CLASSES = ("CopiedAuthor", "CopiedBook", "CopiedNote")
 UUIDS = [f"0000000{number}-1111-4111-8111-000000000001" for number in range(10)]

@@ -1,20 +1,15 @@
 """Local mode as a server for tests: in memory, in a file, in a file that is reopened after each write, and over HTTP."""
 
-from __future__ import annotations
-
 import threading
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager
 from functools import partial
-from typing import TYPE_CHECKING, Self
+from pathlib import Path
+from typing import Self
 
 import weaviate
+from weaviate.connect.transport import Deadline, Request, Response
 from weaviate.local import LocalTransport, serve
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping
-    from pathlib import Path
-
-    from weaviate.connect.transport import Deadline, Request, Response
 
 VERSION = "1.41"
 """The server version that local mode behaves like."""

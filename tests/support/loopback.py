@@ -1,20 +1,14 @@
 """A server on 127.0.0.1 that does to each request what a test says: answer it, cut it, drip it, ignore it."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import ssl
 import struct
 import threading
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from tests.support.paths import ROOT
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-
 
 type Behaviour = Callable[[Exchange], bool]
 

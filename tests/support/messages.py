@@ -1,8 +1,6 @@
 """Runs the translator or a batch with prepared replies in the place of a server."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from graphql import parse
 
@@ -13,9 +11,7 @@ from weaviate.connect.flow import Concurrent
 from weaviate.connect.protobuf import decode, encode
 from weaviate.connect.transport import Response
 from weaviate.search.translation import answer_document
-
-if TYPE_CHECKING:
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 
 def translate(text: str, *replies: JsonObject | Exception, **variables: Any) -> tuple[JsonObject, list[JsonObject]]:

@@ -1,15 +1,10 @@
 """Checks the names in a table of tests or functions against the source, without importing or collecting anything."""
 
-from __future__ import annotations
-
 import ast
 from functools import cache
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from tests.support.paths import ROOT
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 
 @cache

@@ -4,20 +4,13 @@ Newer servers refuse such an address unless `MODULES_ALLOWED_BASE_URLS` lists it
 their start, often before a test starts its stand-in. So these stand-ins take their ports from a fixed range.
 """
 
-from __future__ import annotations
-
 import random
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import partial
-from typing import TYPE_CHECKING
 
+from weaviate.connect.transport import Request, Response
 from weaviate.local.http_server import HttpServer
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from weaviate.connect.transport import Request, Response
-
 
 _PORTS = range(28_400, 28_500)
 """These are below the ports that Linux and macOS give to a program that asks for any free one."""

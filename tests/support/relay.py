@@ -8,25 +8,20 @@ The kernel still accepts a connection and acknowledges bytes at once. So the rou
 first bytes, not `connect()`, and `_Window` stands in for TCP's congestion window. There is no loss.
 """
 
-from __future__ import annotations
-
 import asyncio
 import socket
 import threading
 import time
+from asyncio import StreamReader, StreamWriter
 from collections import deque
+from collections.abc import Awaitable, Callable
 from concurrent.futures import Future
 from contextlib import closing, suppress
 from functools import partial
-from typing import TYPE_CHECKING, Self
+from typing import Self
 from urllib.parse import urlsplit
 
 from tests.support.loopback import CERTIFICATES, server_context
-
-if TYPE_CHECKING:
-    from asyncio import StreamReader, StreamWriter
-    from collections.abc import Awaitable, Callable
-
 
 type Handler = Callable[[StreamReader, StreamWriter], Awaitable[None]]
 

@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from weaviate.connect.transport import Request, Response
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from weaviate.types import JsonObject
-
     Send = Callable[[Request], Response]
 
 

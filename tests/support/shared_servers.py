@@ -1,18 +1,13 @@
 """The real servers of one test process. Those with common settings serve all files, and are emptied after each."""
 
-from __future__ import annotations
-
 import ssl
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Mapping
+from pathlib import Path
 
 import httpx2
 
 from tests.support import servers
 from tests.support.expiring_classes import NO_CLEAN_UP
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-    from pathlib import Path
 
 WITH_USERS = servers.with_roles({"root": "root-key"}) | {"AUTHENTICATION_DB_USERS_ENABLED": "true"}
 """The root user can create roles, and users with keys."""

@@ -1,18 +1,13 @@
 """Work that the processes of a test run share, so that it is done once."""
 
-from __future__ import annotations
-
 import sqlite3
+from collections.abc import Generator
 from contextlib import closing, contextmanager
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from tests.support.tools import run_python
-
-if TYPE_CHECKING:
-    from collections.abc import Generator
-    from pathlib import Path
 
 
 @contextmanager

@@ -8,7 +8,7 @@ import re
 import signal
 import sys
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from email.utils import formatdate
@@ -22,6 +22,7 @@ import pytest
 import weaviate
 from tests.support.server_versions import VersionStandIn
 from tests.support.web_servers import running
+from weaviate.config import Retry
 from weaviate.connect import Connection, Response
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
@@ -31,9 +32,6 @@ from weaviate.local import LocalTransport
 from weaviate.local.http_server import HttpServer
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from weaviate.config import Retry
     from weaviate.connect import Deadline, Request
 
 URL = "http://weaviate.test"

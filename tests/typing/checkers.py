@@ -1,7 +1,5 @@
 """Runs type checkers on programs in a folder: mypy and both pyrights in strict mode, ty and pyrefly as they come."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

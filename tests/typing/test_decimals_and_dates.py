@@ -1,17 +1,12 @@
 """Checkers accept the values that writes, filters and boosts take, and reads keep their types."""
 
-from __future__ import annotations
-
 import json
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from weaviate_codegen.cli import main as codegen
 
 from tests.typing import checkers
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = pytest.mark.tools
 

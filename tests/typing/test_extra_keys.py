@@ -1,18 +1,13 @@
 """Checkers accept a program with keys that users choose, and still find its mistakes, also with a `--client` stub."""
 
-from __future__ import annotations
-
 import json
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from weaviate_codegen.cli import main as codegen
 
 from tests.support.definitions import prop
 from tests.typing import checkers
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = pytest.mark.tools
 

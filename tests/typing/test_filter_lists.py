@@ -1,15 +1,10 @@
 """`all_of` and `any_of` take dicts, and checkers still report a filter of another class."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from tests.typing import checkers
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = pytest.mark.tools
 

@@ -1,16 +1,11 @@
 """Every checker finds a misspelled keyword in the calls that take `**options`, and accepts options in a dict."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from weaviate_codegen.cli import main as codegen
 
 from tests.typing import checkers
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = pytest.mark.tools
 

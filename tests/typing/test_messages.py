@@ -1,17 +1,12 @@
 """The messages of mypy and pyright for everyday mistakes say the fix."""
 
-from __future__ import annotations
-
 from collections import defaultdict
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from weaviate_codegen.cli import main as codegen
 
 from tests.typing import checkers
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = pytest.mark.tools
 

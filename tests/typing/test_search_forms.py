@@ -1,16 +1,11 @@
 """mypy and pyright find the mistakes in operators, combined vectors and boosts. No checker refuses a right call."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from weaviate_codegen.cli import main as codegen
 
 from tests.typing import checkers
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = pytest.mark.tools
 

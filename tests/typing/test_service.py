@@ -1,7 +1,5 @@
 """The right pieces of service.toml run, with and without `--strict`. test_everyday.py gives them to the checkers."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import sys

@@ -1,20 +1,16 @@
 """Every checker finds a forgotten tenant in each read and write of a typed class, with and without a stub."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections import defaultdict
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 from weaviate_codegen.cli import main as codegen
 
 from tests.releases.releases import LAST
 from tests.typing import checkers
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = pytest.mark.tools
 

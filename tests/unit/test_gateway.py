@@ -1,7 +1,5 @@
 """The GraphQL gateway over a scripted server."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass, field
 

@@ -10,25 +10,20 @@ these locks in opposite order, one gets an `ImportError` or a partly initialized
 A lock of our own could deadlock with the imports of the program's threads, and would not control their order.
 """
 
-from __future__ import annotations
-
 import _imp
 import os
 import sys
 import time
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import cache
 from importlib import import_module
 from importlib.machinery import ModuleSpec
 from importlib.util import find_spec
-from typing import TYPE_CHECKING, Any
+from types import CodeType, FrameType, ModuleType
+from typing import Any
 
 from weaviate.version import install_command
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping, Sequence
-    from types import CodeType, FrameType, ModuleType
-
 
 _OWN_NAME = __name__.partition(".")[0]
 

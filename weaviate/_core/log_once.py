@@ -1,7 +1,5 @@
 """Logs a line once in a process, for suspicions that right programs can raise on every call."""
 
-from __future__ import annotations
-
 import logging
 from functools import lru_cache
 

@@ -8,18 +8,13 @@ and the class description belongs to the user. So a mark is a word in `stopwords
 mark ends with the name of its class, so it is ignored in another class that was created from the same definition.
 """
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable, Mapping
+from typing import Any
 
 from weaviate._core.arguments import split_namespace
 from weaviate._core.definitions import section
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 # Servers have these stored, and weaviate-codegen reads them too.
 _ALIAS, _COPY = "schema-apply-alias:", "schema-apply-copy:"

@@ -1,7 +1,5 @@
 """Loading of schemas that are defined in Python code, and given on the command line as "package.module:name"."""
 
-from __future__ import annotations
-
 import json
 import re
 import sys

@@ -1,20 +1,16 @@
 """Terminal helpers: output in any encoding, progress bars, and command-line errors that hide secrets."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import re
 import sys
+from collections.abc import Callable, Generator, Iterable, Sequence
 from contextlib import contextmanager
 from itertools import takewhile
-from typing import TYPE_CHECKING, Any, NoReturn
+from typing import Any, NoReturn
 
 from weaviate.types import printable
 from weaviate.version import __version__, install_command, manual_hint, package_name
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Generator, Iterable, Sequence
 
 _SECRET_OPTION = re.compile(r"-[\w-]*(api|key|token|secret|password)[\w-]*", re.IGNORECASE)
 _HEADER_OPTION = re.compile(r"-H|-[\w-]*head[\w-]*")

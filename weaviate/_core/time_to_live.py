@@ -1,17 +1,13 @@
 """The time to live (TTL) of a class's objects: how servers read `objectTtlConfig`, and its duration in words."""
 
-from __future__ import annotations
-
 import re
 import time
+from collections.abc import Collection, Iterator, Mapping
 from numbers import Integral
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from weaviate._core.arguments import count_text
 from weaviate.types import is_list_or_tuple, is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Mapping
 
 TIMESTAMPS = {"_creationTimeUnix": "its creation", "_lastUpdateTimeUnix": "its last update"}
 _DURATION = re.compile("(default|object)?(ttl|timetolive)(offset|seconds|days)?")

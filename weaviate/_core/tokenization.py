@@ -1,17 +1,13 @@
 """Split texts into tokens as the server's tokenizations do, and find the stopwords of a property."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.definitions import STOPWORDS, section
 from weaviate.types import is_list_or_tuple
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
 
 WORD, WORD_PATTERN = re.compile(r"[^\W_]+"), re.compile(r"(?:[^\W_]|[*?])+")
 OTHER_PUNCTUATION = re.compile(r"[^\x00-\x7f\w]")

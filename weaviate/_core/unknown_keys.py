@@ -3,17 +3,12 @@
 The functions take the table `KEYS` of a generated REST package. The generator uses them too, with a table of its own.
 """
 
-from __future__ import annotations
-
-from collections.abc import Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cache, lru_cache
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from weaviate.types import is_list_or_tuple, is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
 
 type KeyTable = Mapping[str, Mapping[str, str]]
 """For each kind of section, its keys with the kind of their value, or "". "*Kind" is a dict of sections by name."""

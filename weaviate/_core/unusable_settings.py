@@ -4,21 +4,15 @@ A new class with such a setting can store nothing. An existing class works until
 loaded.
 """
 
-from __future__ import annotations
-
+from collections.abc import Iterator, Mapping
 from enum import Enum
 from functools import cache
-from typing import TYPE_CHECKING, Any, get_args, get_type_hints
+from typing import Any, get_args, get_type_hints
 
 from weaviate_rest import settings
 
 from weaviate._core.definitions import has_tenants, section, vector_title, vectors_by_name
-from weaviate.types import is_list_or_tuple, is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list_or_tuple, is_mapping
 
 ASYNC_RANGES: dict[str, tuple[int, int | None]] = {
     **dict.fromkeys(("frequency", "frequencyWhilePropagating", "propagationDelay"), (0, None)),

@@ -1,18 +1,13 @@
 """Uuids: random ones, those derived from a value, and their checks."""
 
-from __future__ import annotations
-
 import math
 import os
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from hashlib import sha1
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from uuid import NAMESPACE_DNS, UUID
 
 from weaviate._core.arguments import get_valid_uuid
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator, Sequence
-
 
 _VARIANTS = dict(zip("0123456789abcdef", "89ab" * 4, strict=True))
 _VERSION_BITS = bytes(0x40 | byte & 0x0F for byte in range(256))

@@ -12,13 +12,11 @@ Such a filter would delete objects if a proxy dropped `dryRun`. It is sent only 
 for a filter that matches nothing.
 """
 
-from __future__ import annotations
-
 import logging
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from itertools import islice
-from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import batched
 from weaviate._core.definitions import has_several_shards, section
@@ -29,18 +27,12 @@ from weaviate._server.own_permissions import may_delete, recent_permissions
 from weaviate._server.patience import may_pass
 from weaviate._server.schema_calls import list_tenants, read_class, tenant_status
 from weaviate.connect import operations
-from weaviate.connect.flow import concurrently
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow, concurrently
 from weaviate.connect.operations import decode_object
 from weaviate.connect.retry import RetryPolicy
 from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping, Sequence
-
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject
 
 _TENANTS_AT_ONCE = 32
 _PAGES_AT_ONCE = 4

@@ -13,32 +13,25 @@ patches.
 from __future__ import annotations
 
 import logging
-from contextlib import suppress
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from contextlib import AbstractContextManager, suppress
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, Literal
 
 from weaviate._core.arguments import batched
-from weaviate._core.definitions import (
-    expiry_filter,
-    has_several_shards,
-    replication_factor,
-)
+from weaviate._core.definitions import expiry_filter, has_several_shards, replication_factor
 from weaviate._core.terminal import progress_bar
 from weaviate._gaps.index_queue import IndexQueue, UnconfirmedGapsError
 from weaviate._server.schema_calls import read_class
-from weaviate.connect.flow import Pause
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow, Pause
 from weaviate.connect.retry import RetryPolicy
 from weaviate.exceptions import WeaviateBaseError
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-    from contextlib import AbstractContextManager
-
     from weaviate._gaps.index_searches import ClassSearches, VectorIndex
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
 
 
 type Occasion = Literal["import", "job", "call"]

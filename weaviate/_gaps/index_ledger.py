@@ -5,15 +5,14 @@ during the job, it may have crashed before that, so the job also checks the inde
 and can only name the repair.
 """
 
-from __future__ import annotations
-
 import pickle
 import weakref
 from collections import defaultdict
+from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 from functools import partial
 from tempfile import TemporaryFile
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import replication_factor
@@ -23,16 +22,10 @@ from weaviate._gaps.index_flush import flush_after_error, flush_indexes, prepare
 from weaviate._gaps.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, log_gaps, repair_call
 from weaviate._server.patience import Patience
 from weaviate._server.schema_calls import read_class
-from weaviate.connect.flow import Pause
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow, Pause
 from weaviate.exceptions import WeaviateBaseError
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator
-
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject
 
 type _Part = dict[str, dict[str | None, PackedUuids]]
 """Uuids by class and tenant."""

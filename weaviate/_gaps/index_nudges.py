@@ -5,21 +5,14 @@ builds all entries of the object again:
 https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_put.go#L649-L669
 """
 
-from __future__ import annotations
-
 import struct
-from typing import TYPE_CHECKING, Any
+from collections.abc import Collection, Sequence
+from typing import Any
 
 from weaviate._core.definitions import indexes_each_row, section, vectors_by_name
 from weaviate._core.objects import ObjectContent
 from weaviate._core.server_faults import DEAD_MULTI_VECTOR
-from weaviate.types import is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
-
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject, is_object
 
 _NEGATIVE_ZERO = 0x8000_0000
 

@@ -3,17 +3,15 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any
 
 from weaviate._server.queued_vectors import VectorQueues
-from weaviate.connect.flow import Pause
+from weaviate.connect.flow import Flow, Pause
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
     from weaviate._gaps.index_searches import VectorIndex
-    from weaviate.connect.flow import Flow
 
 
 _STALL_SECONDS = 120.0

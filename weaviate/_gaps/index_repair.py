@@ -7,6 +7,7 @@ only `schema.repair_index` patches, and a migration in its private copy, to whic
 from __future__ import annotations
 
 import logging
+from collections.abc import Callable, Collection, Iterable, Sequence
 from functools import partial
 from itertools import islice
 from typing import TYPE_CHECKING, Any
@@ -17,24 +18,20 @@ from weaviate._core.objects import ObjectContent, vector_fields, writable_vector
 from weaviate._core.terminal import progress_bar
 from weaviate._core.uuids import PackedUuids
 from weaviate._gaps.index_flush import try_to_flush
-from weaviate._gaps.index_gaps import ON_ISLAND, IndexGaps, missing_from_any
+from weaviate._gaps.index_gaps import ON_ISLAND, IndexGaps, Occasion, missing_from_any
 from weaviate._gaps.index_nudges import harm_of_nudge, nudged
 from weaviate._scan.object_reader import ObjectReader
 from weaviate._server.objects import get_object
 from weaviate._server.patience import Patience
 from weaviate.connect import operations
-from weaviate.connect.flow import concurrently
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow, concurrently
 from weaviate.connect.operations import expect
 from weaviate.exceptions import WeaviateBaseError
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Sequence
-
-    from weaviate._gaps.index_gaps import Occasion
     from weaviate._gaps.index_searches import VectorIndex
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
 
 
 _REPAIRS_PER_ROUND = 20

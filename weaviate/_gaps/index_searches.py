@@ -10,12 +10,11 @@ probe that ends on an island misses healthy objects, and writing those again wou
 https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/hnsw/neighbor_connections.go#L87-L96
 """
 
-from __future__ import annotations
-
 import math
+from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from weaviate._core.definitions import (
     UNNAMED,
@@ -32,18 +31,12 @@ from weaviate._query.conditions import by_uuids, condition
 from weaviate._query.stages import QueryApi
 from weaviate._server.error_texts import lower_limit
 from weaviate._server.objects import get_object
-from weaviate.connect.flow import concurrently
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow, concurrently
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
 from weaviate.gql.aggregate import AggregateQuery
 from weaviate.gql.get import GetQuery
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Sequence
-
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject
 
 _AT_ONCE = 4
 """The number of concurrent requests."""

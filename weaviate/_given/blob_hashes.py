@@ -8,6 +8,7 @@ The rule "hashed-twice" refuses that. An update leaves out a hash that the objec
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, cast
 
@@ -16,8 +17,6 @@ from weaviate._write.values import is_blob_hash
 from weaviate.types import TypedClass
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
     from weaviate.classes.record import Model
 
 

@@ -1,19 +1,14 @@
 """Decides which computed fields of a pydantic model an update writes. pydantic never counts them as set."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
 from weaviate._core.arguments import class_name_of, property_name_of
 from weaviate._core.definitions import properties_by_name, reference_targets
 from weaviate._core.log_once import log_once
 from weaviate._server.catalog import ClassLookUp, look_up_class
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from weaviate.connect.flow import Flow
-    from weaviate.types import ClassName
+from weaviate.connect.flow import Flow
+from weaviate.types import ClassName
 
 
 def computed_columns(item: Any, class_name: Any) -> dict[str, str]:

@@ -6,10 +6,11 @@ that an object which needs no lookup opens no span and calls no header function.
 
 from __future__ import annotations
 
+from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from weaviate._core.arguments import get_valid_uuid
-from weaviate._given.object_kinds import fields_of
+from weaviate._given.object_kinds import Fields, WriteCall, fields_of
 from weaviate._given.object_tenants import tenant_of
 from weaviate._given.typed_checks import check_declared
 from weaviate._given.typed_objects import (
@@ -21,17 +22,13 @@ from weaviate._given.typed_objects import (
     whole_values,
 )
 from weaviate._given.user_models import row_names
-from weaviate.types import is_mapping
+from weaviate._write.write import Traits
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Steps
+from weaviate.types import UUID, AnyDict, JsonObject, VectorInput, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from weaviate._given.object_kinds import Fields, WriteCall
-    from weaviate._write.write import Traits
     from weaviate.classes.record import Model
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Steps
-    from weaviate.types import UUID, AnyDict, JsonObject, VectorInput
 
 
 class Given(NamedTuple):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from functools import partial
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple, cast
 
@@ -13,17 +14,13 @@ from weaviate._given.typed_objects import class_after_object
 from weaviate._given.user_models import is_pydantic, properties_and_uuid
 from weaviate._write import marks
 from weaviate._write.write import Traits
-from weaviate.connect.flow import Call
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Call, Steps
 from weaviate.connect.json_source import json_object
-from weaviate.types import TypedClass, is_mapping
+from weaviate.types import UUID, ClassName, TypedClass, VectorInput, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Collection
-
     from weaviate.classes.record import Model
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Steps
-    from weaviate.types import UUID, ClassName, VectorInput
 
 DICT_TRAITS = Traits(is_whole=True)
 

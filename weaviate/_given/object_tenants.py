@@ -2,18 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import tenant_name_of
 from weaviate._core.objects import ExtraRow
 from weaviate.exceptions import WriteRefusedError
-from weaviate.types import TypedClass, is_object
+from weaviate.types import JsonObject, TypedClass, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
     from weaviate.classes.record import Model
-    from weaviate.types import JsonObject
 
 
 def tenant_of(tenant: str | None, default: str | None, *subjects: object, targets: Iterable[object] = ()) -> str | None:

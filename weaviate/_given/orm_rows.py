@@ -4,15 +4,11 @@ These rows are pydantic models, but SQLAlchemy manages their values without tell
 column that is expired or deferred, and a row that was loaded has no field that counts as set.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from collections.abc import Collection
+from typing import Any
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.log_once import log_once
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
 
 
 def is_table_model(kind: type) -> bool:

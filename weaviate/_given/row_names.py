@@ -1,9 +1,8 @@
 """Check field names in rows that are written to a typed class. Auto-schema would add unknown names permanently."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from weaviate._core.arguments import class_name_of, property_name_of, with_lists
 from weaviate._core.definitions import properties_by_name
@@ -12,20 +11,13 @@ from weaviate._core.objects import EXTRA_KEYS_ADVICE, ExtraRow
 from weaviate._server.catalog import Catalog, look_up_class
 from weaviate.classes.dict_values import encode_value, encode_values, is_other_iterable
 from weaviate.classes.property import MutableProperty, TypedProperty
-from weaviate.classes.record import find_property, properties_of
+from weaviate.classes.record import Model, Record, find_property, properties_of
 from weaviate.classes.typed_conditions import check_owner
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WeaviateBaseError
-from weaviate.types import is_list_or_tuple, is_mapping
+from weaviate.types import ClassName, JsonObject, is_list_or_tuple, is_mapping
 from weaviate.warnings import Warnings, warn_caller
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-
-    from weaviate.classes.record import Model, Record
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import ClassName, JsonObject
-
 
 type _Problem = tuple[tuple[str, ...], str]
 """The path of a field that a typed class lacks, and the sentence that says so."""

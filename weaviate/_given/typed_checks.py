@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, cast
 
@@ -18,8 +19,6 @@ from weaviate._core.objects import ColumnVector
 from weaviate.types import TypedClass, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from weaviate.classes.record import Model
 
 

@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from weaviate._core.arguments import class_name_of
-from weaviate.types import TypedClass
+from weaviate.types import AnyDict, ClassName, JsonObject, TypedClass, VectorInput
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
     from weaviate.classes.record import Model
-    from weaviate.types import AnyDict, ClassName, JsonObject, VectorInput
 
 
 def typed_object(value: object) -> Model | None:

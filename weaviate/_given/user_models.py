@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import datetime
 import uuid as uuid_lib
+from collections.abc import Collection, Iterable, Mapping
 from decimal import Decimal
 from numbers import Number
 from typing import TYPE_CHECKING, Any, cast
@@ -11,14 +12,11 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate._core.log_once import log_once
 from weaviate._core.objects import Base64
 from weaviate._given.orm_rows import is_table_model, log_unwritten, reload_expired
-from weaviate.types import TypedClass, is_mapping
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.types import UUID, ClassName, JsonObject, TypedClass, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping
-
     from weaviate._given.row_names import RowNames
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.types import UUID, ClassName, JsonObject
 
 
 def is_pydantic(value: object) -> bool:

@@ -1,13 +1,12 @@
 """Converts objects to Arrow tables. The class definition determines the types of the columns."""
 
-from __future__ import annotations
-
 import re
 from array import array
+from collections.abc import Callable, Iterable, Sequence
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from itertools import accumulate
-from typing import TYPE_CHECKING, Any, TypeAlias, cast
+from typing import Any, TypeAlias, cast
 
 from weaviate._core.arguments import PRIMITIVE_TYPES
 from weaviate._core.definitions import (
@@ -21,12 +20,7 @@ from weaviate._core.definitions import (
 from weaviate._core.imports import optional_package
 from weaviate._core.objects import vector_column, vectors_of, with_each_vector
 from weaviate.connect.floats import read_all_floats
-from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Sequence
-
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list
 
 ArrowTable: TypeAlias = Any  # noqa: UP040 - users' checkers show it
 """A `pyarrow.Table`. The package pyarrow has no type information."""

@@ -1,16 +1,11 @@
 """Remembers for a minute which stored vectors a vectorizer has computed. `own_vectors` needs no check for these."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Collection
+from typing import NamedTuple
 
 from weaviate._core.objects import vectors_of
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from weaviate.connect.server_apis import ServerApis
-    from weaviate.types import JsonObject
+from weaviate.connect.server_apis import ServerApis
+from weaviate.types import JsonObject
 
 _MOST_OBJECTS = 10_000
 

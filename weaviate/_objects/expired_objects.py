@@ -3,30 +3,24 @@
 Only a typed class has the rule. `_query/workarounds/living_objects.py` applies it to queries.
 """
 
-from __future__ import annotations
-
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import section
 from weaviate._core.time_to_live import TimeToLive
-from weaviate._server.hidden_expiry import current_expiry, declared_expiry, expiry_for
+from weaviate._server.hidden_expiry import Expiry, current_expiry, declared_expiry, expiry_for
 from weaviate._server.objects import get_object
 from weaviate._server.patience import may_pass
 from weaviate.connect import operations
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall, call
 from weaviate.connect.operations import decode_object, unexpected_status
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateGraphQLError
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from weaviate._server.hidden_expiry import Expiry
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import ClassName, JsonObject
+from weaviate.types import ClassName, JsonObject
 
 
 class ExpiredObjectError(WeaviateBaseError):

@@ -5,29 +5,23 @@ has no conditional write, so another writer can change the object after that rea
 another read, which shows whether that has happened.
 """
 
-from __future__ import annotations
-
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import omit, section
 from weaviate._core.objects import vector_fields, vectors_of
+from weaviate._given.typed_objects import Sent
 from weaviate._objects import vector_notices
 from weaviate._objects.objects import update_object
 from weaviate._server.catalog import when_loaded
 from weaviate._server.error_texts import RACES, is_half_stored, is_wrong_vector_length
 from weaviate._server.objects import get_object
 from weaviate._write.vector_rules import PatchPlan, VectorRules, always_embeds
+from weaviate.connect.flow import Flow
+from weaviate.connect.server_apis import ServerApis
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
+from weaviate.types import JsonObject
 from weaviate.warnings import warn_caller
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
-
-    from weaviate._given.typed_objects import Sent
-    from weaviate.connect.flow import Flow
-    from weaviate.connect.server_apis import ServerApis
-    from weaviate.types import JsonObject
 
 
 @dataclass(frozen=True, slots=True)

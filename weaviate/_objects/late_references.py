@@ -10,28 +10,22 @@ keeps its update time. So a class with one of these indexes gets a request for e
 https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_references.go
 """
 
-from __future__ import annotations
-
 import logging
+from collections.abc import Mapping, Sequence
 from itertools import pairwise
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from weaviate._core.arguments import beacon_of, reference_source, target_of
 from weaviate._core.definitions import has_class_index, section
 from weaviate._server.error_texts import is_target_missing, lacks_vector
 from weaviate._server.objects import despite_other_writes, get_object
 from weaviate.connect import operations
-from weaviate.connect.flow import concurrently
+from weaviate.connect.flow import Flow, concurrently
 from weaviate.connect.operations import decode_list, expect, unexpected_status
 from weaviate.connect.retry import will_pass
 from weaviate.connect.transport import Response
 from weaviate.exceptions import UnexpectedStatusCodeException, item_error
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _LOG = logging.getLogger("weaviate")
 

@@ -2,23 +2,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 import orjson
 
 from weaviate._core.definitions import UNNAMED, is_reference, properties_by_name
+from weaviate._objects.arrow_columns import ArrowColumns
 from weaviate.connect.fallback import Fallback
-from weaviate.search.replies import packed_vector, search
+from weaviate.connect.flow import Flow
+from weaviate.connect.server_apis import ServerApis
+from weaviate.search.replies import FoundObject, packed_vector, search
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate._objects.arrow_columns import ArrowColumns
-    from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
-    from weaviate.connect.server_apis import ServerApis
-    from weaviate.search.replies import FoundObject
-    from weaviate.types import JsonObject
 
 
 def can_search(apis: ServerApis, columns: ArrowColumns) -> bool:

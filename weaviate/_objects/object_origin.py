@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
 from functools import partial
 from math import inf
 from typing import TYPE_CHECKING, Any, cast
@@ -15,18 +16,16 @@ from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import lower_limit
 from weaviate._server.hidden_expiry import expiry_for
 from weaviate._server.listed_vectors import ListedVectors
+from weaviate.connect.connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.connect.operations import amended, found_object
 from weaviate.exceptions import QueryValueError, UnexpectedStatusCodeException
 from weaviate.search.refused_reads import read_with_fallback, unless_refused
+from weaviate.types import ClassName, JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
     from weaviate.classes.record import Model
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
-    from weaviate.types import ClassName, JsonObject
 
 
 def with_tenant(page: list[JsonObject], tenant: str | None, connection: BaseConnection) -> list[JsonObject]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from itertools import compress
@@ -15,7 +15,7 @@ from weaviate._core.definitions import has_tenants, section
 from weaviate._core.hints import is_about_vector_names
 from weaviate._core.marks import split_version
 from weaviate._core.objects import ClasslessTarget, vectors_of, with_vector_names
-from weaviate._given.typed_objects import class_of_typed, uuid_of_typed
+from weaviate._given.typed_objects import Sent, class_of_typed, uuid_of_typed
 from weaviate._objects.computed_objects import ComputedObjects
 from weaviate._objects.expired_objects import ExpiredObjectError, ExpiringClass
 from weaviate._server.aliases import class_to_ask
@@ -24,11 +24,13 @@ from weaviate._server.error_texts import RACES, is_name_taken, is_object_missing
 from weaviate._server.objects import despite_other_writes, is_stored, object_exists, scoped
 from weaviate._server.written_vectors import fit_vectors, takes_default_name
 from weaviate._write import rules
-from weaviate._write.write import way_to_accept
+from weaviate._write.write import Target, Traits, way_to_accept
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
-from weaviate.connect.flow import concurrently
+from weaviate.connect.flow import Flow, concurrently
 from weaviate.connect.operations import decode_object, expect, object_or_none
+from weaviate.connect.server_apis import ServerApis
+from weaviate.connect.transport import Response
 from weaviate.exceptions import (
     ObjectAlreadyExistsException,
     ResponseCannotBeDecodedException,
@@ -36,22 +38,14 @@ from weaviate.exceptions import (
     UnexpectedStatusCodeException,
     WriteRefusedError,
 )
-from weaviate.types import TypedClass, is_list_or_tuple
+from weaviate.types import UUID, AnyDict, ClassName, JsonObject, TypedClass, VectorInput, is_list_or_tuple
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-
-    from weaviate._given.typed_objects import Sent
-    from weaviate._write.write import Target, Traits
     from weaviate.classes.record import Model
     from weaviate.classes.record_writes import Patch
     from weaviate.classes.relations import ReferenceExpression
-    from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
-    from weaviate.connect.server_apis import ServerApis
-    from weaviate.connect.transport import Response
-    from weaviate.types import UUID, AnyDict, ClassName, JsonObject, VectorInput
 
 
 _LOOKUPS_AT_ONCE = 8

@@ -10,32 +10,26 @@ class send the stored vectors along. An object whose vectors the client has just
 The first read also shows whether a source in the patch is a change. If it is, the new vector is the right one.
 """
 
-from __future__ import annotations
-
+from collections.abc import Collection, Mapping
 from datetime import date
 from math import dist, hypot
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.definitions import section
 from weaviate._core.objects import vectors_of
+from weaviate._given.typed_objects import Sent
 from weaviate._objects.computed_objects import ComputedObjects
 from weaviate._objects.kept_vectors import Update
 from weaviate._objects.objects import update_object
 from weaviate._objects.vector_notices import ignored_sources, log_each_once
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import is_wrong_vector_length
-from weaviate._write.vector_rules import always_embeds
+from weaviate._write.vector_rules import VectorRules, always_embeds
 from weaviate._write.vectors import computed_patch
+from weaviate._write.write import Target
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import UnexpectedStatusCodeException
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
-
-    from weaviate._given.typed_objects import Sent
-    from weaviate._write.vector_rules import VectorRules
-    from weaviate._write.write import Target
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _NOISE = 0.05
 """The part of a vector's length by which two embeddings of one text may differ."""

@@ -7,21 +7,19 @@ is sent, as in v3.
 from __future__ import annotations
 
 import weakref
+from collections.abc import Sequence
 from contextvars import ContextVar
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.uuids import is_uuid, read_uuid
 from weaviate._server.catalog import FIRST_WITH_ALIASES, Catalog
-from weaviate.connect.flow import Call
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Call, Flow, Steps
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.types import TypedClass
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
     from weaviate.classes.record import Model
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow, Steps
 
 # Blocks and engines are `Any` here, because they belong to `batch/`, the layer above.
 

@@ -9,19 +9,17 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import omit
 from weaviate._core.objects import vector_argument, vectors_of
+from weaviate._given.entrance import Given
 from weaviate._objects import objects
 from weaviate._objects.expired_objects import ExpiringClass
 from weaviate._objects.own_vectors import update_one
-from weaviate._write.write import Target
-from weaviate.types import is_mapping
+from weaviate._write.write import Kind, Target
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow
+from weaviate.types import ClassName, JsonObject, is_mapping
 
 if TYPE_CHECKING:
-    from weaviate._given.entrance import Given
     from weaviate._server.declared_vectors import Declarations
-    from weaviate._write.write import Kind
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import ClassName, JsonObject
 
 
 class SingleWrite(NamedTuple):

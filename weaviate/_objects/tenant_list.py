@@ -7,6 +7,7 @@ https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/query.go#L82
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any, Literal
 
@@ -19,18 +20,15 @@ from weaviate._server.error_texts import lower_limit
 from weaviate._server.listed_vectors import ListedVectors
 from weaviate._server.objects import Pager, get_object
 from weaviate._server.patience import may_pass
-from weaviate.connect.flow import concurrently
+from weaviate.connect.connection import BaseConnection
+from weaviate.connect.flow import Flow, concurrently
 from weaviate.connect.message_api import RefusedCall
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
 from weaviate.search.refused_reads import read_with_fallback, unless_refused
+from weaviate.types import ClassName, JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
-    from weaviate.types import ClassName, JsonObject
 
 _REQUESTS_AT_ONCE = 4
 

@@ -3,17 +3,12 @@
 Most go to the log, once in a process. They are no warnings, because right programs can get them too.
 """
 
-from __future__ import annotations
-
 import logging
-from typing import TYPE_CHECKING
 
 from weaviate._core.log_once import log_once
 from weaviate._core.server_faults import LAST_SEEN
-
-if TYPE_CHECKING:
-    from weaviate._write.vector_rules import VectorRules
-    from weaviate.types import JsonObject
+from weaviate._write.vector_rules import VectorRules
+from weaviate.types import JsonObject
 
 _LOG = logging.getLogger("weaviate")
 

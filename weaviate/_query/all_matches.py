@@ -1,21 +1,14 @@
 """A typed query without a limit or a search returns all of its matches, from its offset on."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from weaviate._core.definitions import section
+from weaviate._query.class_request import ClassRequest
 from weaviate._query.conditions import listed, lone_range, read_whole
 from weaviate._query.look_ups import UUID, LookUps, NoAnswerError
-from weaviate._query.staged_query import StagedQuery
+from weaviate._query.staged_query import StagedQuery, StageFlow
 from weaviate._query.workaround import Workaround
 from weaviate.exceptions import QueryValueError, WeaviateGraphQLError
 from weaviate.search.thresholds import DEFAULT_LIMIT, MOST_RESULTS
 from weaviate.types import JsonObject
-
-if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest
-    from weaviate._query.staged_query import StageFlow
 
 _OF_LISTS = frozenset({"consistencyLevel", "offset", "sort", "tenant", "where"})
 

@@ -7,26 +7,19 @@ GraphQL returns null for an int beyond 32 bits. `LargeInts` reads those at the t
 None, and in a nested object it is missing.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Mapping, Sequence
 
 from weaviate._core.definitions import ABOUT, data_type_of, is_reference, properties_by_name
 from weaviate._core.objects import without_nulls
 from weaviate._query.api_choice import choose_api
+from weaviate._query.class_request import ClassRequest
+from weaviate._query.staged_query import Stage, StagedQuery, StageFlow
 from weaviate._query.workarounds.second_reads import remove_uuid, with_uuid
 from weaviate._server.catalog import look_up_class
 from weaviate.gql.selection import ALL_PROPERTIES
 from weaviate.search.answer_vectors import objects_at
-from weaviate.search.fields import new_field
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from weaviate._query.class_request import ClassRequest
-    from weaviate._query.staged_query import Stage, StagedQuery, StageFlow
-    from weaviate.search.fields import SelectedField
-    from weaviate.types import JsonObject
+from weaviate.search.fields import SelectedField, new_field
+from weaviate.types import JsonObject
 
 type _Properties = Mapping[str, JsonObject]
 """The definitions of the properties of a class or of a nested object, by name."""

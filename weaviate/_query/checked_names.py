@@ -1,24 +1,18 @@
 """Wrong names that the server takes without an error: the class in a filter's path, and the property of a group."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import properties_by_name, reference_targets, section
-from weaviate._query.class_request import ALL_KINDS
+from weaviate._query.class_request import ALL_KINDS, ClassRequest
 from weaviate._query.conditions import conditions, is_name, listed, required_filters
 from weaviate._query.look_ups import LookUps
-from weaviate._query.workaround import Workaround, refusal, rows_of
+from weaviate._query.staged_query import StageFlow
+from weaviate._query.workaround import Workaround, WorkaroundFlow, refusal, rows_of
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.validation import no_property
 from weaviate.gql.where import METADATA
-
-if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest
-    from weaviate._query.staged_query import StageFlow
-    from weaviate._query.workaround import WorkaroundFlow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 
 def through_references(where: JsonObject | None) -> list[JsonObject]:

@@ -1,28 +1,20 @@
 """`ClassRequest`, the field of a query that names a class, and the functions that read it from a document."""
 
-from __future__ import annotations
-
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple
+from typing import Any, Literal, NamedTuple
 
-from graphql import FieldNode, OperationDefinitionNode, OperationType
+from graphql import DocumentNode, FieldNode, OperationDefinitionNode, OperationType, SelectionNode
 
 from weaviate._core.definitions import section
 from weaviate._core.server_faults import BOOST_RESULTS
 from weaviate._query.conditions import by_uuids, listed, narrowed, needs_value
+from weaviate._query.exact_texts import TextCheck
 from weaviate.connect.repeatable import PAID_FIELDS
 from weaviate.gql.document import fields_of, key_of, selections
 from weaviate.search.fields import SelectedField, Selection, document_of, new_field, selected_fields, written_fields
 from weaviate.search.thresholds import needs_embedding
-from weaviate.types import is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Container, Iterable, Mapping, Sequence
-
-    from graphql import DocumentNode, SelectionNode
-
-    from weaviate._query.exact_texts import TextCheck
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_object
 
 type Kind = Literal["Aggregate", "Get", "Read", "Write"]
 """The purpose of a request. "Get" and "Aggregate" are the root fields of a query.

@@ -1,21 +1,15 @@
 """Build, inspect and rewrite filters and sort keys. They are plain dicts with the keys of GraphQL."""
 
-from __future__ import annotations
-
+from collections.abc import Iterable, Iterator, Sequence
 from math import inf
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.definitions import measured_property
 from weaviate._core.objects import RANGES, date_nanoseconds
 from weaviate._core.uuids import uuid_spellings, uuid_text
 from weaviate.gql.where import METADATA
 from weaviate.search.fields import EnumName
-from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list, is_object
 
 FIRST_WITH_NOT = (1, 33)
 

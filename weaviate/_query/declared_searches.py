@@ -1,26 +1,19 @@
 """Embeds the text of a search with the model of the client's `embed`."""
 
-from __future__ import annotations
-
+from collections.abc import Iterable
 from functools import partial
 from inspect import iscoroutine
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.definitions import UNNAMED, module_of, omit, section, vector_title, vectors_by_name
+from weaviate._query.class_request import ClassRequest
 from weaviate._query.conditions import listed
-from weaviate._server.declared_vectors import NO_VECTOR
+from weaviate._query.staged_query import StagedQuery
+from weaviate._server.declared_vectors import NO_VECTOR, Declarations, DeclaredClass, DeclaredVector
 from weaviate._server.embed import model_name
-from weaviate.connect.flow import Call
+from weaviate.connect.flow import Call, Flow
 from weaviate.exceptions import QueryValueError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from weaviate._query.class_request import ClassRequest
-    from weaviate._query.staged_query import StagedQuery
-    from weaviate._server.declared_vectors import Declarations, DeclaredClass, DeclaredVector
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 
 def with_declared_vectors(query: StagedQuery) -> Flow[StagedQuery]:

@@ -4,29 +4,22 @@ The server itself compares only the words of a text. So it finds candidates with
 their texts. If the result for a candidate also depends on other conditions, the client asks the server about it.
 """
 
-from __future__ import annotations
-
+import re
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
+from typing import Any, NamedTuple, Protocol
 
 from weaviate._core.definitions import data_type_of, has_any_index, has_filterable_index, properties_by_name, section
 from weaviate._core.objects import COMPARISONS, RANGES
-from weaviate._core.server_faults import has_change
+from weaviate._core.server_faults import Release, has_change
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, Whole, WholeField, Words, like_pattern, stopwords_of
 from weaviate._query.conditions import FIRST_WITH_NOT, by_uuids, combined, conditions, listed
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import QueryTypeError, QueryValueError
 from weaviate.gql.where import METADATA
 from weaviate.search.fields import EnumName
-from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    import re
-    from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-
-    from weaviate._core.server_faults import Release
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list
 
 POSITIVE_OPERATORS = frozenset({"ContainsAll", "ContainsAny", "Equal"})
 OPERATORS = POSITIVE_OPERATORS | RANGES | {"ContainsNone", "NotEqual"}

@@ -3,34 +3,35 @@
 Both workarounds edit the document itself, so that the server gets its variables and fragments as they were written.
 """
 
-from __future__ import annotations
-
+from collections.abc import Collection, Mapping
 from itertools import dropwhile
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from graphql import SKIP, DirectiveNode, FieldNode, FragmentDefinitionNode, SelectionSetNode, Visitor, visit
+from graphql import (
+    SKIP,
+    DirectiveNode,
+    FieldNode,
+    FragmentDefinitionNode,
+    SelectionNode,
+    SelectionSetNode,
+    Visitor,
+    visit,
+)
 
 from weaviate._core.definitions import section
 from weaviate._core.server_faults import ALIAS_IN_FILTER, REFERENCE_AFTER_MODULE
-from weaviate._query.staged_query import StagedQuery, answer_to
+from weaviate._query.staged_query import StagedQuery, StageFlow, answer_to
 from weaviate._query.workaround import Workaround
 from weaviate._server.catalog import resolve_all
 from weaviate._server.error_texts import alias_in_filter, graphql_refusal
+from weaviate.connect.flow import Flow
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES
 from weaviate.connect.operations import decode_object
 from weaviate.connect.repeatable import PAID_FIELDS
+from weaviate.connect.transport import Response
 from weaviate.gql.document import argument_node, boolean_node, fields_of, name_node, selections
 from weaviate.gql.execute import post_graphql
 from weaviate.types import JsonObject, is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
-
-    from graphql import SelectionNode
-
-    from weaviate._query.staged_query import StageFlow
-    from weaviate.connect.flow import Flow
-    from weaviate.connect.transport import Response
 
 
 class GraphQLOffError(Exception):

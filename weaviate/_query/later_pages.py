@@ -1,27 +1,16 @@
 """The later pages of a search that has no depth, and whose ranking depends on its limit."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from weaviate._core import server_faults
-from weaviate._query.class_request import ADDITIONAL, merged_roots
+from weaviate._query.class_request import ADDITIONAL, ClassRequest, Rows, merged_roots
 from weaviate._query.conditions import by_uuids, listed, narrowed
-from weaviate._query.page_selection import ID, PageSelection, share_profile
-from weaviate._query.separate_searches import FailedRequestError, SeparateSearch, answer_apart
-from weaviate._query.staged_query import StagedQuery
+from weaviate._query.page_selection import ID, Additions, PageSelection, share_profile
+from weaviate._query.separate_searches import Ask, FailedRequestError, SeparateSearch, answer_apart
+from weaviate._query.staged_query import StagedQuery, StageFlow
 from weaviate._query.workaround import Workaround
 from weaviate._server.error_texts import lower_limit
-from weaviate.search.fields import document_of
+from weaviate.search.fields import SelectedField, document_of
 from weaviate.search.thresholds import MOST_RESULTS, asks_for_all
 from weaviate.types import JsonObject
-
-if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest, Rows
-    from weaviate._query.page_selection import Additions
-    from weaviate._query.separate_searches import Ask
-    from weaviate._query.staged_query import StageFlow
-    from weaviate.search.fields import SelectedField
 
 _WITHOUT_RANKING = frozenset({"after", "ask", "group", "groupBy"})
 """The arguments with which the rows of a query are not a part of one ranking of objects."""

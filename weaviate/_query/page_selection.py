@@ -1,20 +1,12 @@
 """Joins the results of a search with their objects, for the stages that choose a page's results themselves."""
 
-from __future__ import annotations
-
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
-from weaviate._query.class_request import ADDITIONAL, OWN_UUID
+from weaviate._query.class_request import ADDITIONAL, OWN_UUID, ClassRequest
 from weaviate._query.workarounds.prompts import move_grouped_result
-from weaviate.search.fields import new_field
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping, Sequence
-
-    from weaviate._query.class_request import ClassRequest
-    from weaviate.search.fields import SelectedField
-    from weaviate.types import JsonObject
+from weaviate.search.fields import SelectedField, new_field
+from weaviate.types import JsonObject
 
 type Additions = Mapping[str, frozenset[str]]
 """The fields that a newer server has added, by the name of their message: see `MessageTables.additions`."""

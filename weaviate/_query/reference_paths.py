@@ -11,16 +11,11 @@ This selection has three paths, two of which lead to the same class:
     ("assignee", "team")  ("Person", "Team")  {}
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from typing import NamedTuple
 
 from weaviate._query.class_request import ADDITIONAL
 from weaviate.search.fields import FRAGMENT, SelectedField
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
 
 type References = dict[str, list[tuple[str, References]]]
 """The selected cross-references of a class. Each property lists its target classes, with their own references."""

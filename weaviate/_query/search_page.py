@@ -1,29 +1,20 @@
 """Answers the two parts of `page()`, the hits and the metrics, side by side."""
 
-from __future__ import annotations
-
+from collections.abc import Sequence
 from functools import partial
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
-from weaviate._query.class_request import merged_roots
+from weaviate._query.class_request import Rows, merged_roots
 from weaviate._query.search_depth import DepthSearch, aggregate_by_uuids
-from weaviate._query.separate_searches import FailedRequestError, SeparateSearch
+from weaviate._query.separate_searches import Ask, FailedRequestError, SeparateSearch
 from weaviate._query.short_rankings import warn_if_cut_short
-from weaviate._query.staged_query import answered_by
+from weaviate._query.staged_query import Stage, StagedQuery, StageFlow, answered_by
 from weaviate._query.workarounds.whole_repairs import has_safe_read_repair
-from weaviate.connect.flow import Concurrent
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Concurrent, Flow
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.search.fields import document_of
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate._query.class_request import Rows
-    from weaviate._query.separate_searches import Ask
-    from weaviate._query.staged_query import Stage, StagedQuery, StageFlow
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 
 def side_by_side(connection: BaseConnection, *flows: Flow[JsonObject]) -> Flow[JsonObject]:

@@ -1,22 +1,14 @@
 """Answer the search of one class by requests of its own, and add its rows to the answer of the other classes."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import section
+from weaviate._query.class_request import ClassRequest, Rows
+from weaviate._query.staged_query import StageFlow
 from weaviate.search.argument_types import check_query
-from weaviate.types import is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Sequence
-
-    from weaviate._query.class_request import ClassRequest, Rows
-    from weaviate._query.staged_query import StageFlow
-    from weaviate.search.fields import SelectedField
-    from weaviate.types import JsonObject
-
+from weaviate.search.fields import SelectedField
+from weaviate.types import JsonObject, is_object
 
 type Ask = Callable[[Sequence[SelectedField]], StageFlow[JsonObject]]
 """A function that sends the document with the given root fields, and returns its answer."""

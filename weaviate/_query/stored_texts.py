@@ -1,10 +1,9 @@
 """The lookups that show whether the words of a condition find other texts than its whole values do."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from weaviate._core.definitions import (
     expiry_filter,
@@ -15,8 +14,10 @@ from weaviate._core.definitions import (
     section,
 )
 from weaviate._core.objects import RANGES
+from weaviate._core.server_faults import Release
 from weaviate._core.tokenization import Analyzer
 from weaviate._core.uuids import PackedUuids
+from weaviate._query.class_request import Rows
 from weaviate._query.conditions import (
     FIRST_WITH_NOT,
     every_object,
@@ -29,20 +30,12 @@ from weaviate._query.conditions import (
     required_filters,
     sort_key,
 )
-from weaviate._query.exact_texts import ExactFilter, joined
-from weaviate._query.look_ups import FEW, UUID, uuids_of
+from weaviate._query.exact_texts import ExactFilter, Simplified, TextCondition, joined
+from weaviate._query.look_ups import FEW, UUID, LookUps, uuids_of
+from weaviate._query.staged_query import StageFlow
+from weaviate._query.word_filters import WordFilter
 from weaviate.search.thresholds import MOST_RESULTS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from weaviate._core.server_faults import Release
-    from weaviate._query.class_request import Rows
-    from weaviate._query.exact_texts import Simplified, TextCondition
-    from weaviate._query.look_ups import LookUps
-    from weaviate._query.staged_query import StageFlow
-    from weaviate._query.word_filters import WordFilter
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _SAMPLE = 100
 """A write first reads the texts of this many matches. Most writes have fewer, and need no other lookup."""

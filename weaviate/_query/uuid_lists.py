@@ -4,21 +4,15 @@ As in a batch, a refused request is halved, and the remaining parts are kept tha
 part, and does so exactly if it matches the whole filter.
 """
 
-from __future__ import annotations
-
 import math
 import re
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Generator
+from typing import Any
 
 from weaviate._query.conditions import combined, condition, conditions, listed, no_object, property_of, replaced
 from weaviate.connect.message_api import exceeds_message_size
 from weaviate.exceptions import UnexpectedStatusCodeException
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Generator
-
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject
 
 _UUID = re.compile(r"[0-9a-fA-F-]{32,36}")
 

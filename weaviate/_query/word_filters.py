@@ -1,25 +1,18 @@
 """`WordFilter`, which rewrites a typed condition on a split text in terms that the server has: words and uuids."""
 
-from __future__ import annotations
-
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from weaviate._core.objects import RANGES
+from weaviate._core.server_faults import Release
 from weaviate._core.tokenization import Words
+from weaviate._core.uuids import PackedUuids
 from weaviate._query.conditions import FIRST_WITH_NOT, by_uuids, combined, condition, listed, negation
-from weaviate._query.exact_texts import joined
+from weaviate._query.exact_texts import Simplified, TextCondition, joined
 from weaviate._query.look_ups import FEW
 from weaviate.search.fields import EnumName
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from weaviate._core.server_faults import Release
-    from weaviate._core.uuids import PackedUuids
-    from weaviate._query.exact_texts import Simplified, TextCondition
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 
 @dataclass(frozen=True)

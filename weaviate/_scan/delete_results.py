@@ -1,17 +1,11 @@
 """Read and correct the counts and entries in the response to a batch delete, which has the format of the REST API."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from weaviate._core.definitions import section
 from weaviate._core.hints import with_advice
 from weaviate._core.uuids import uuid_text
 from weaviate._server.error_texts import lacks_resources
 from weaviate.exceptions import item_error
-
-if TYPE_CHECKING:
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 FAILED_SHARD: JsonObject = {"uuid": b"", "successful": False, "error": "shard is read-only or unavailable"}
 """The reply entry that represents a failed shard when the server gives no reason."""

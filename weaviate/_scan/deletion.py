@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 import math
 import time
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -33,8 +34,10 @@ from weaviate._server.patience import Patience, may_be_stored, may_pass
 from weaviate._server.replicas import compares_for_writes
 from weaviate._server.shard_check import ShardCheck
 from weaviate.connect import operations
+from weaviate.connect.base_connection import BaseConnection
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.fallback import Fallback
+from weaviate.connect.flow import Flow
 from weaviate.connect.message_api import (
     MessagesUnavailableError,
     RefusedCall,
@@ -45,23 +48,14 @@ from weaviate.connect.message_api import (
 from weaviate.connect.operations import decode_object, expect, unexpected_status
 from weaviate.connect.retry import will_pass
 from weaviate.connect.startup import READY
-from weaviate.exceptions import (
-    QueryTypeError,
-    QueryValueError,
-    UnexpectedStatusCodeException,
-    WeaviateBaseError,
-)
+from weaviate.connect.transport import Response
+from weaviate.exceptions import QueryTypeError, QueryValueError, UnexpectedStatusCodeException, WeaviateBaseError
+from weaviate.types import JsonObject
 from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
     from weaviate._query.exact_texts import TextCheck
     from weaviate._scan.object_reader import WriteTargets
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.connect.transport import Response
-    from weaviate.types import JsonObject
 
 _CONTEXT = "Delete in batch"
 _LOG = logging.getLogger("weaviate")

@@ -6,28 +6,22 @@ reply lacks the server's limit. This module closes both gaps.
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/batch_delete.go#L139
 """
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import base_type_of, properties_by_name, reference_targets
 from weaviate._query.conditions import no_object
 from weaviate._server.catalog import Catalog, find_class
 from weaviate._server.error_texts import maximum_results
+from weaviate.connect.base_connection import BaseConnection
 from weaviate.connect.fallback import Fallback
+from weaviate.connect.flow import Flow
 from weaviate.connect.message_api import RefusedCall, call
 from weaviate.exceptions import QueryTypeError, QueryValueError, UnexpectedStatusCodeException
 from weaviate.gql.where import COMBINING_OPERATORS, KEYS_BY_DATA_TYPE, TEXT_KEYS
 from weaviate.search.fields import translated
 from weaviate.search.filters import filter_message
-from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list
 
 _FIRST_THAT_NAMES_ITS_LIMIT = (1, 39)
 _HIGHEST_LIMIT = 2**31 - 1

@@ -4,11 +4,9 @@ The dry run of a batch delete lists their uuids, and the REST API returns their 
 if they expire by their update time, because it would bring them back.
 """
 
-from __future__ import annotations
-
 import logging
+from collections.abc import Collection, Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import expiry_filter, has_tenants, section
@@ -18,14 +16,10 @@ from weaviate._query.stages import QueryApi
 from weaviate._scan.reconciliation import matches_on_replicas
 from weaviate._server.catalog import Catalog
 from weaviate._server.replicas import ComparisonRefusedError
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow
+from weaviate.types import JsonObject
 from weaviate.warnings import Warnings
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
-
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
 
 _LOG = logging.getLogger("weaviate")
 

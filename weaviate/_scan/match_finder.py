@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from itertools import product
@@ -25,23 +26,21 @@ from weaviate._query.conditions import (
     read_whole,
     required_filters,
 )
+from weaviate._query.exact_texts import ExactFilter, TextCheck
 from weaviate._query.stages import QueryApi, RightFilter
 from weaviate._query.workarounds.int_look_ups import LARGEST, SMALLEST, large_ranges
 from weaviate._scan.uuid_ranges import END, UuidRange, boundary, prefixes
 from weaviate._server.catalog import Catalog, look_up_class
 from weaviate._server.error_texts import lower_limit
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
 from weaviate.search.thresholds import MOST_RESULTS
+from weaviate.types import JsonObject
 from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Mapping, Sequence
-
-    from weaviate._query.exact_texts import ExactFilter, TextCheck
     from weaviate._scan.hidden_matches import HiddenMatches
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
 
 type ReadObjects = Callable[[JsonObject, int], Flow[list[JsonObject] | None]]
 """A function that returns complete objects for a filter and a limit, or None if it can't read them."""

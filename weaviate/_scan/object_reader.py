@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import deque
+from collections.abc import Callable, Collection, Sequence
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple, Unpack, cast
 
@@ -29,28 +30,22 @@ from weaviate._server.catalog import Catalog, ClassReads, is_hidden, read_class
 from weaviate._server.error_texts import lower_limit
 from weaviate._server.patience import Patience
 from weaviate._server.shard_check import ShardCheck
+from weaviate.connect.connection import BaseConnection
 from weaviate.connect.fallback import Fallback
+from weaviate.connect.flow import Flow
 from weaviate.connect.message_api import RefusedCall
-from weaviate.exceptions import (
-    UnexpectedStatusCodeException,
-    WeaviateBaseError,
-    WeaviateGraphQLError,
-)
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateGraphQLError
 from weaviate.search.filters import filter_message, uuid_filter
+from weaviate.types import AnyDict, ClassName, JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Sequence
-
     from weaviate._query.exact_texts import ExactFilter, TextCheck, TextCondition
     from weaviate._scan.hidden_matches import HiddenMatches
     from weaviate._scan.match_finder import MatchFinder
     from weaviate._scan.reconciliation import Purpose, Reconciliation
     from weaviate.classes.expressions import Condition, Selectable
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
     from weaviate.gql.argument_checker import Where
-    from weaviate.types import AnyDict, ClassName, JsonObject
 
 
 _MOST_OBJECTS = 9_999

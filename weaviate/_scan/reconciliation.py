@@ -1,9 +1,8 @@
 """Compares and repairs the replicas of a class before it is read. See `weaviate._server.replicas` for the requests."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Literal, NamedTuple
+from typing import Literal, NamedTuple
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import has_tenants, replication_factor
@@ -17,7 +16,9 @@ from weaviate._server.catalog import Catalog, look_up_class, read_class
 from weaviate._server.error_texts import has_no_index, is_class_missing
 from weaviate._server.patience import may_pass
 from weaviate._server.replicas import Answering, ComparisonRefusedError, MatchesOnAnyReplica, ReplicasUnknownError
+from weaviate.connect.connection import BaseConnection
 from weaviate.connect.fallback import Fallback
+from weaviate.connect.flow import Flow
 from weaviate.connect.message_api import RefusedCall, call
 from weaviate.connect.operations import unexpected_status
 from weaviate.connect.retry import will_pass
@@ -31,15 +32,8 @@ from weaviate.exceptions import (
 )
 from weaviate.gql.where import rest_where
 from weaviate.search.filters import deletion_message
+from weaviate.types import JsonObject
 from weaviate.warnings import warn_caller
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
-
 
 type Purpose = Literal["read", "list", "update"]
 

@@ -1,7 +1,5 @@
 """Tracks the uuids that an export has not read yet, as ranges that can be read in parallel."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from itertools import pairwise
 

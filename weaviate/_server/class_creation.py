@@ -1,9 +1,7 @@
 """Creates a class while other programs may create or migrate it too. `ensure`, `apply` and typed writes share this."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Iterable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import (
     NEW_VECTOR,
@@ -20,14 +18,10 @@ from weaviate._server import schema_calls
 from weaviate._server.catalog import Catalog, find_class, look_up_class
 from weaviate._server.definition_checks import default_vector, with_whole_bm25
 from weaviate._server.error_texts import is_rejected_after_storing
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 
 def despite_other_runs(name: str, change: Callable[[], Flow[str | None]]) -> Flow[str | None]:

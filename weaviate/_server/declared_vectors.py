@@ -1,10 +1,9 @@
 """The argument `embed=` of a client: finds the declaration of a class, and computes the vectors of its writes."""
 
-from __future__ import annotations
-
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from inspect import iscoroutinefunction
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from weaviate._core.arguments import DEFAULT_VECTOR, class_name_of, get_vector, has_rows, property_name_of, type_name
 from weaviate._core.definitions import (
@@ -19,19 +18,13 @@ from weaviate._core.definitions import (
 )
 from weaviate._core.hints import describe_vectors, did_you_mean
 from weaviate._core.objects import vector_fields, vectors_of
-from weaviate._server.catalog import FIRST_WITH_ALIASES, Catalog, look_up_class, resolve, when_loaded
+from weaviate._server.catalog import FIRST_WITH_ALIASES, Catalog, ClassLookUp, look_up_class, resolve, when_loaded
 from weaviate._server.embed import Embed, call_model, joined_text, text_names
 from weaviate._server.objects import get_object
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WriteRefusedError
-from weaviate.types import is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping, Sequence
-
-    from weaviate._server.catalog import ClassLookUp
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_mapping
 
 NO_VECTOR = "the embedding function gave no vector for its text"
 

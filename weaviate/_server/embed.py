@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 from dataclasses import KW_ONLY, dataclass, replace
 from functools import partial
 from inspect import iscoroutine
@@ -9,15 +10,10 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
 
 from weaviate._core.arguments import check_minimum, type_name
 from weaviate._core.uuids import is_blank
-from weaviate.connect.flow import Call
-from weaviate.types import is_list_or_tuple
+from weaviate.connect.flow import Call, Flow
+from weaviate.types import ArrayLike, Vector, is_list_or_tuple
 
 if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable, Iterable, Sequence
-
-    from weaviate.connect.flow import Flow
-    from weaviate.types import ArrayLike, Vector
-
     _Vectors: TypeAlias = Iterable[Vector | None] | ArrayLike
 
 

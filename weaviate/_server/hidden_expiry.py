@@ -4,13 +4,11 @@
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L939
 """
 
-from __future__ import annotations
-
 import time
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
 from math import inf
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import orjson
 
@@ -20,13 +18,11 @@ from weaviate._core.objects import date_nanoseconds
 from weaviate._core.server_faults import EARLY_EXPIRY, EXPIRED_OBJECTS
 from weaviate._core.time_to_live import TIMESTAMPS, TimeToLive
 from weaviate._server.catalog import Catalog, find_class
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WriteRefusedError
+from weaviate.types import ClassName, JsonObject
 from weaviate.warnings import Warnings
-
-if TYPE_CHECKING:
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import ClassName, JsonObject
 
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 

@@ -1,24 +1,17 @@
 """The permissions of the client's own key, and what they allow."""
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from weaviate._core.definitions import section
 from weaviate._server.catalog import Catalog
 from weaviate._server.patience import may_pass
 from weaviate.connect import operations
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.connect.operations import decode_object
 from weaviate.exceptions import ResponseCannotBeDecodedException, UnexpectedStatusCodeException
-from weaviate.types import is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_object
 
 ALL_NAMES = "*"
 """A stand-in for "every name". Only a permission whose pattern covers all names matches it."""

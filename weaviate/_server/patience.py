@@ -12,6 +12,7 @@ from __future__ import annotations
 import logging
 import math
 import random
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
@@ -30,10 +31,18 @@ from weaviate._server.error_texts import (
 )
 from weaviate._server.replicas import ReplicasUnknownError
 from weaviate.config import Retry
-from weaviate.connect.flow import Pause, intercept
+from weaviate.connect.flow import Flow, FlowStep, Pause, intercept
 from weaviate.connect.operations import Operation, unexpected_status
 from weaviate.connect.repeatable import is_repeatable
-from weaviate.connect.retry import SLOW_SECONDS, backoff, is_overload, is_proxy_timeout, says_overload, will_pass
+from weaviate.connect.retry import (
+    SLOW_SECONDS,
+    Outcome,
+    backoff,
+    is_overload,
+    is_proxy_timeout,
+    says_overload,
+    will_pass,
+)
 from weaviate.connect.startup import META, READY
 from weaviate.connect.transport import Request, Response, is_unreachable, mark_sent_earlier
 from weaviate.exceptions import (
@@ -47,11 +56,7 @@ from weaviate.exceptions import (
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
     from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow, FlowStep
-    from weaviate.connect.retry import Outcome
 
 
 RESTART_SECONDS = 180.0

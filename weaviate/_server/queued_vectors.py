@@ -10,22 +10,15 @@ The server has two reports, and neither is enough:
   https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/executor.go#L375
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Iterable
 
 from weaviate._server.catalog import read_nodes
 from weaviate._server.replicas import Replica, check_level, replicas_of
 from weaviate._server.schema_calls import list_shards
 from weaviate.connect import operations
-from weaviate.connect.flow import concurrently
+from weaviate.connect.flow import Flow, concurrently
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable
-
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _NOT_LOADED = "LAZY_LOADING"
 _UNAVAILABLE = "UNAVAILABLE"

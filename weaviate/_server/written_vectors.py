@@ -1,21 +1,16 @@
 """Fit the vectors of an object to its class and to the server's version, before the object is written."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from collections.abc import Collection
+from typing import Any
 
 from weaviate._core.arguments import SingleRow
 from weaviate._core.definitions import UNNAMED, multi_vector_names, omit, vectors_by_name
 from weaviate._core.objects import has_rival_vectors
 from weaviate._core.server_faults import UNNAMED_FOR_NAMED
 from weaviate._server.catalog import visible_class
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from weaviate.connect.flow import Flow
-    from weaviate.connect.server_apis import ServerApis
-    from weaviate.types import JsonObject
+from weaviate.connect.flow import Flow
+from weaviate.connect.server_apis import ServerApis
+from weaviate.types import JsonObject
 
 _FIRST_WITH_DEFAULT_NAME = (1, 31)
 

@@ -1,21 +1,14 @@
 """The rule that gives a typed write the class that it declares, where auto-schema would guess one."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Sequence
 
 from weaviate._core.definitions import is_reference, properties_by_name
 from weaviate._server.catalog import Catalog
 from weaviate._write import marks
-from weaviate._write.write import ALL, PATCHES, Rule, declared, way_to_accept
+from weaviate._write.write import ALL, PATCHES, Rule, Target, Write, declared, way_to_accept
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import UnexpectedStatusCodeException
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from weaviate._write.write import Target, Write
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 
 def create_declared(target: Target, names: Iterable[str]) -> Flow[bool]:

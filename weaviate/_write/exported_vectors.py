@@ -3,22 +3,17 @@
 Programs also give their own vectors in such columns. Only a comparison with the stored object tells the two apart.
 """
 
-from __future__ import annotations
-
 from array import array
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import get_vector, has_rows
 from weaviate._core.definitions import UNNAMED, omit, section
 from weaviate._core.objects import vector_argument, vectors_of, with_default_vector
 from weaviate._write import marks
 from weaviate._write.vector_rules import VectorRules
-from weaviate._write.write import PATCHES, Rule
-
-if TYPE_CHECKING:
-    from weaviate._write.write import Target, Write
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate._write.write import PATCHES, Rule, Target, Write
+from weaviate.connect.flow import Flow
+from weaviate.types import JsonObject
 
 
 def repeated_vectors(write: Write, stored: JsonObject) -> set[str]:

@@ -1,20 +1,13 @@
 """Gives the held writes of a block the vectors of the client's `embed`, after they have passed the rules."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Sequence
 
 from weaviate._core.objects import vector_argument
-from weaviate._server.declared_vectors import NO_VECTOR
+from weaviate._server.declared_vectors import NO_VECTOR, Declarations, DeclaredClass, DeclaredVector
+from weaviate._write.held_writes import HeldWrite
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow, Steps
 from weaviate.exceptions import WeaviateBaseError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from weaviate._server.declared_vectors import Declarations, DeclaredClass, DeclaredVector
-    from weaviate._write.held_writes import HeldWrite
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow, Steps
 
 
 def by_class(held: Iterable[HeldWrite]) -> Iterable[list[HeldWrite]]:

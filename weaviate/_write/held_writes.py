@@ -13,6 +13,7 @@ A write that may need a vector of the client's `embed` is held too, because a mo
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator, Sequence
 from copy import copy
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
@@ -20,16 +21,13 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.arguments import get_vector
 from weaviate._write import marks, rules
 from weaviate._write.write import Target, Traits, Write
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WriteRefusedError
-from weaviate.types import is_mapping
+from weaviate.types import AnyDict, JsonObject, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
     from weaviate.classes.record import Model
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import AnyDict, JsonObject
 
 GROUP_SIZE = 100
 """The maximum number of writes whose stored objects are read together."""

@@ -4,10 +4,9 @@ Right and wrong programs send the same rows, so only the stored object tells the
 may do harm, and reads their objects for many rows at once. With `if_exists`, it marks no row that has a key.
 """
 
-from __future__ import annotations
-
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, NamedTuple, cast
+from typing import Any, NamedTuple, cast
 
 import orjson
 
@@ -15,17 +14,11 @@ from weaviate._core.definitions import properties_by_name, reference_targets, se
 from weaviate._core.objects import ObjectContent, differences, vectors_of
 from weaviate._core.uuids import is_blank
 from weaviate._write import marks
-from weaviate._write.write import UNREADABLE, Rule, Write
+from weaviate._write.write import UNREADABLE, Rule, Target, Write
 from weaviate.connect.encoding import encode_json
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WriteRefusedError
-from weaviate.types import is_list_or_tuple, is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Mapping
-
-    from weaviate._write.write import Target
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list_or_tuple, is_mapping
 
 REPLACE = 'if_exists="replace" (--if-exists replace)'
 _UPDATE = "batch.update_objects(..., upsert=True) (--if-exists update)"

@@ -3,12 +3,11 @@
 A mark is a bit. It may be a false alarm, so each rule looks at the values again.
 """
 
-from __future__ import annotations
-
 import datetime
 import re
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import chain
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 import orjson
 
@@ -16,10 +15,6 @@ from weaviate._core.arguments import has_rows
 from weaviate._core.objects import fields_beside_beacon, has_unreadable_coordinates
 from weaviate.connect.encoding import encode_json
 from weaviate.types import is_list_or_tuple, is_mapping, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
-
 
 ALWAYS = 1 << 0
 TYPED = 1 << 1  # the call has a typed class or a typed object

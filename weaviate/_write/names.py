@@ -1,17 +1,10 @@
 """The rule for the names of a write's properties."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from weaviate._core.arguments import property_name_of, with_lists
 from weaviate._write import marks
-from weaviate._write.write import ALL, Rule
+from weaviate._write.write import ALL, Rule, Target, Write
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WriteRefusedError
-
-if TYPE_CHECKING:
-    from weaviate._write.write import Target, Write
-    from weaviate.connect.flow import Flow
 
 
 def _refuse_two_spellings(target: Target, write: Write) -> Flow[None]:

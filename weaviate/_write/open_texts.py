@@ -6,26 +6,18 @@ So is every timestamp: a date keeps its instant and its offset, and a text could
 https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go
 """
 
-from __future__ import annotations
-
 import re
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.definitions import base_type_of, is_generated_description, properties_by_name, with_skipped_dates
 from weaviate._write import marks
 from weaviate._write.classes import create_missing
-from weaviate._write.write import ALL, PATCHES, Rule
+from weaviate._write.write import ALL, PATCHES, Rule, Target, Write
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import UnexpectedStatusCodeException, WriteRefusedError
-from weaviate.types import is_list_or_tuple, is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from weaviate._write.write import Target, Write
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject, is_list_or_tuple, is_mapping
 
 _MAY_BE_TYPED = re.compile(r"[0-9a-fA-F-]{32}|\dT\d\d:")
 """Every uuid and date has this. Beside a text without it, auto-schema takes them for texts too."""

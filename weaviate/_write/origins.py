@@ -21,16 +21,14 @@ from weaviate._core.definitions import (
 from weaviate._core.objects import vector_argument, vectors_of, with_default_vector
 from weaviate._server.catalog import Catalog
 from weaviate._write import marks
-from weaviate._write.write import PATCHES, UNREADABLE, WHOLE, Rule, declared, way_to_accept
+from weaviate._write.write import PATCHES, UNREADABLE, WHOLE, Rule, Target, Write, declared, way_to_accept
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WriteRefusedError
-from weaviate.types import is_list, is_list_or_tuple, is_object
+from weaviate.types import JsonObject, is_list, is_list_or_tuple, is_object
 
 if TYPE_CHECKING:
     from weaviate._server.declared_vectors import Declarations
-    from weaviate._write.write import Target, Write
     from weaviate.classes.record import Model
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
 
 
 def _typed(write: Write) -> Model:

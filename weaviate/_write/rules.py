@@ -6,24 +6,22 @@ values or add vectors. The rules that change the schema come last, so that a ref
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import check_type
+from weaviate._core.objects import ObjectContent
 from weaviate._server.catalog import ClassLookUp
 from weaviate._write import classes, exported_vectors, imported_rows, names, open_texts, origins, values, vectors
 from weaviate._write.marks import ALWAYS, TYPED, marks_of
-from weaviate._write.write import Target, Traits, Write, way_to_accept
+from weaviate._write.write import Kind, Rule, Target, Traits, Write, way_to_accept
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WriteRefusedError
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from weaviate._core.objects import ObjectContent
-    from weaviate._write.write import Kind, Rule
     from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
 
 RULES: tuple[Rule, ...] = (
     names.ONE_SPELLING,

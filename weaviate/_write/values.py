@@ -1,9 +1,8 @@
 """Rules that keep each value as it was given, and keep values from harming an index."""
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from typing import Any
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import (
@@ -20,17 +19,11 @@ from weaviate._core.time_to_live import TimeToLive
 from weaviate._core.tokenization import has_blank_text
 from weaviate._write import marks
 from weaviate._write.origins import is_written_back
-from weaviate._write.write import ALL, PATCHES, Rule
+from weaviate._write.write import ALL, PATCHES, Rule, Target, Write
 from weaviate.connect.floats import json_number
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WriteRefusedError
-from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from weaviate._write.write import Target, Write
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list, is_list_or_tuple, is_mapping, is_object
 
 _FIRST_WITH_BLOCKMAX = (1, 30)
 _EXACT_FLOAT = float(marks.EXACT)

@@ -24,10 +24,9 @@ https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modules/compare.go#L1
 https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/modules/compare.go#L152
 """
 
-from __future__ import annotations
-
+from collections.abc import Collection
 from operator import length_hint
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import orjson
 
@@ -46,11 +45,7 @@ from weaviate._core.definitions import (
 from weaviate._core.objects import ObjectContent, differences, vectors_of
 from weaviate._core.server_faults import TENANT_PATCH_EMBEDS, WRONG_SOURCES_COMPARED
 from weaviate.connect.encoding import encode_json
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _TEXTS = frozenset({"text", "string", "text[]", "string[]"})
 _BLOBS = frozenset({"blob", "blobHash"})

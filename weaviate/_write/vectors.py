@@ -1,9 +1,6 @@
 """Rules that keep the vectors of an object fitting its values."""
 
-from __future__ import annotations
-
 from operator import length_hint
-from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import has_rows, property_name_of
 from weaviate._core.definitions import (
@@ -21,14 +18,10 @@ from weaviate._core.server_faults import DEAD_NAMED_VECTOR
 from weaviate._core.uuids import is_blank
 from weaviate._write import marks
 from weaviate._write.vector_rules import VectorRules, indexed_vectors
-from weaviate._write.write import ALL, PATCHES, UNREADABLE, Rule
+from weaviate._write.write import ALL, PATCHES, UNREADABLE, Rule, Target, Write
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WriteRefusedError
-from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from weaviate._write.write import Target, Write
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list, is_object
 
 _MAY_EMPTY = marks.NONE | marks.BLANK | marks.EMPTY
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import lru_cache, partial
@@ -21,16 +22,14 @@ from weaviate._server.error_texts import is_forbidden
 from weaviate._server.listed_vectors import ListedVectors
 from weaviate._server.objects import Pager, get_object
 from weaviate._server.shard_check import ShardCheck
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.search.refused_reads import read_with_fallback
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Mapping
-
     from weaviate.classes.record import Model
     from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
 
 type Kind = Literal["create", "replace", "add", "import", "patch", "bulk patch", "filter patch", "copy"]
 """The call that a write comes from. "add" is `add_data_object`, and "copy" is `weaviate copy` or a migration.

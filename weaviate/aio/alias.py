@@ -5,17 +5,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from weaviate._core.arguments import class_name_of
 from weaviate.alias import Alias, T, _find
 from weaviate.connect import operations
+from weaviate.connect.connection import AsyncConnection
+from weaviate.connect.flow import Flow
 from weaviate.connect.operations import require_server, typed_or_none, typed_result
-
-if TYPE_CHECKING:
-    from weaviate.connect.connection import AsyncConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import ClassName
+from weaviate.types import ClassName
 
 
 class AsyncAliases:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.client import BaseClient, RestT_co, TransportT
@@ -13,11 +14,9 @@ from weaviate.connect.connection import AsyncConnection, AsyncRestTransport
 from weaviate.connect.generated_api import AsyncGeneratedApi
 from weaviate.connect.operations import found_object
 from weaviate.exceptions import WeaviateConnectionError
-from weaviate.types import resource
+from weaviate.types import JsonObject, resource
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
     from weaviate import responses
     from weaviate.aio.alias import AsyncAliases
     from weaviate.aio.backup import AsyncBackup
@@ -31,7 +30,6 @@ if TYPE_CHECKING:
     from weaviate.aio.schema import AsyncSchema
     from weaviate.aio.users import AsyncUsers
     from weaviate.gql.bridge import AsyncGraphQLBridge
-    from weaviate.types import JsonObject
 
 
 class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, AsyncGeneratedApi[RestT_co], RestT_co]):

@@ -5,14 +5,10 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from weaviate._core.arguments import check_type
+from weaviate.connect.connection import AsyncConnection
 from weaviate.contextionary.crud_contextionary import _concept, _extend
-
-if TYPE_CHECKING:
-    from weaviate.connect.connection import AsyncConnection
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 
 class AsyncContextionary:

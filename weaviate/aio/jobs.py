@@ -6,32 +6,31 @@
 from __future__ import annotations
 
 import sys
+from collections.abc import AsyncIterator, Callable
 from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING
 
 from weaviate._gaps.index_flush import hurried_connection
 from weaviate._gaps.index_gaps import checking_connection
+from weaviate._scan.object_reader import WriteTargets
 from weaviate._server.patience import Patience
+from weaviate.batch._engine.task_engine import TaskEngine
+from weaviate.batch.results import ImportResult, UpdateResult
+from weaviate.connect.connection import AsyncConnection
 from weaviate.connect.flow import BackgroundTasks, Flow
 from weaviate.files.jobs.job_runs import _LOG, T, _is_input_error
 from weaviate.files.jobs.missing_objects import missing_objects_of
 from weaviate.files.jobs.waiting import TaskWaiting, cleaning_up, reads_files
+from weaviate.files.options.import_request import UpdateArguments
+from weaviate.files.steps.destination import ReadPart
 from weaviate.files.steps.key_spellings import read_ahead
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Callable
-
-    from weaviate._scan.object_reader import WriteTargets
-    from weaviate.batch._engine.task_engine import TaskEngine
-    from weaviate.batch.results import ImportResult, UpdateResult
-    from weaviate.connect.connection import AsyncConnection
     from weaviate.files.jobs.bulk_import import BulkImport
     from weaviate.files.jobs.bulk_update import BulkUpdate
     from weaviate.files.jobs.row_import import RowImport
-    from weaviate.files.options.import_request import UpdateArguments
     from weaviate.files.sinks.lanes import Lane
-    from weaviate.files.steps.destination import ReadPart
 
 
 class AsyncJobRun:

@@ -5,20 +5,16 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from weaviate._core.arguments import check_type
 from weaviate.connect import operations
+from weaviate.connect.connection import AsyncConnection
+from weaviate.connect.flow import Flow
 from weaviate.connect.operations import require_server, typed_or_none, typed_result
 from weaviate.rbac.roles import read_role
 from weaviate.rbac.users import CurrentUser, T, User, _activate, _deactivate, _names, _type, _user
 from weaviate.types import resource
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from weaviate.connect.connection import AsyncConnection
-    from weaviate.connect.flow import Flow
 
 
 class AsyncGroups:

@@ -3,16 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from os import PathLike
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypedDict, get_args
 
 from weaviate._core.arguments import check_type, path_text
 from weaviate.connect.operations import require_server
-from weaviate.types import is_mapping, is_object
-
-if TYPE_CHECKING:
-    from os import PathLike
-
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_mapping, is_object
 
 Compression: TypeAlias = Literal[
     "DefaultCompression",

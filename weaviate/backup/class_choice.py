@@ -13,6 +13,7 @@ https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/backup/scheduler.go
 from __future__ import annotations
 
 import re
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from fnmatch import fnmatchcase
 from functools import partial
@@ -36,18 +37,15 @@ from weaviate._server.catalog import (
 )
 from weaviate._server.schema_calls import list_tenants
 from weaviate.connect import operations
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.connect.operations import decode, object_or_none, require_server
+from weaviate.connect.transport import Response
 from weaviate.exceptions import BackupFailedException, UnexpectedStatusCodeException
-from weaviate.types import is_list, is_list_or_tuple
+from weaviate.types import JsonObject, is_list, is_list_or_tuple
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
-
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
-    from weaviate.connect.transport import Response
-    from weaviate.types import JsonObject
 
 # The patterns that Go's `path.Match` and `matches` read alike. For the server, a malformed one just matches nothing.
 _PATTERN = re.compile(r"([\w:*?-]|\[\^?(\w(-\w)?)+\])+")

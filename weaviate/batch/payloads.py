@@ -4,18 +4,14 @@
 So this module must not import anything that imports `weaviate.exceptions`, or the imports would form a cycle.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Literal, TypeAlias
+from typing import Literal, TypeAlias
 
 import orjson
 
 from weaviate._core.arguments import beacon_of, reference_source
 from weaviate.connect.floats import read_floats
 from weaviate.connect.protobuf import decode
-
-if TYPE_CHECKING:
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 Kind: TypeAlias = Literal["object", "reference"]
 

@@ -2,25 +2,23 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar
 
 from weaviate._core.arguments import consistency_value
 from weaviate._core.hints import version_4_hints
-from weaviate.batch._engine.blocks import Blocks
+from weaviate.batch._engine.blocks import Block, Blocks
+from weaviate.batch._engine.thread_engine import ThreadEngine
+from weaviate.batch.payloads import Kind
+from weaviate.batch.results import BatchSnapshot, FailedItem
+from weaviate.batch.settings import BatchSettings
+from weaviate.connect.connection import BaseConnection
+from weaviate.types import ConsistencyLevel, JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from weaviate.batch._engine.blocks import Block
     from weaviate.batch._engine.task_engine import TaskEngine
-    from weaviate.batch._engine.thread_engine import ThreadEngine
-    from weaviate.batch.payloads import Kind
-    from weaviate.batch.results import BatchSnapshot, FailedItem
-    from weaviate.batch.settings import BatchSettings
-    from weaviate.connect.connection import BaseConnection
     from weaviate.gql.argument_checker import LevelName
-    from weaviate.types import ConsistencyLevel, JsonObject
 
 EngineT = TypeVar("EngineT", bound="ThreadEngine | TaskEngine")
 

@@ -4,24 +4,18 @@ A dict may also hold the server's own JSON, such as a date as text or a beacon. 
 refuse stays as it is, and the JSON encoder or the server decides on it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from types import NoneType
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from uuid import UUID
 
 from weaviate._core.arguments import is_uuid, property_name_of
-from weaviate.classes.record import Model, Ref, properties_of, uuid_of
+from weaviate.classes.property import TypedProperty
+from weaviate.classes.record import Model, Record, Ref, properties_of, uuid_of
 from weaviate.classes.relations import ObjectList, Reference
 from weaviate.classes.scalars import ListProperty
-from weaviate.types import is_list_or_tuple, is_mapping
-
-if TYPE_CHECKING:
-    from weaviate.classes.property import TypedProperty
-    from weaviate.classes.record import Record
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list_or_tuple, is_mapping
 
 _JSON_SCALARS = frozenset({str, int, float, bool, NoneType})
 _TARGETS: tuple[type, ...] = (Model, Ref, UUID)

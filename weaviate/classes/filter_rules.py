@@ -4,12 +4,11 @@ They cover the shape of a value, the operators of each data type, missing indexe
 never reject a filter that some server runs.
 """
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator, Mapping
+from typing import Any
 
-from graphql import value_from_ast_untyped
+from graphql import ObjectValueNode, value_from_ast_untyped
 
 from weaviate._core.definitions import (
     base_type_of,
@@ -28,14 +27,7 @@ from weaviate._core.time_to_live import TIMESTAMPS
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
 from weaviate.gql.validation import is_date
 from weaviate.gql.where import COMBINING_OPERATORS
-from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from graphql.language import ObjectValueNode
-
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list
 
 MILLISECONDS = re.compile(r"[+-]?[0-9]+")
 

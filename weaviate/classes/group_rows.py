@@ -4,21 +4,13 @@ The server returns null for the properties of a group's own row. So they are als
 sent, and copied from the first hit. `build()` and the hits show only what the program selected.
 """
 
-from __future__ import annotations
+from collections.abc import Iterable, Sequence
 
-from typing import TYPE_CHECKING
-
-from graphql import FieldNode
+from graphql import FieldNode, SelectionNode
 
 from weaviate._core.definitions import omit, section
 from weaviate.gql.document import field_node, fields_of, key_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from graphql import SelectionNode
-
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _ADDITIONAL = "_additional"
 

@@ -4,10 +4,9 @@ Only reading all objects could prove that none does. So the first objects are re
 uuids and are a fair sample. Numbers and dates are also counted, because a sort by them loses objects in silence.
 """
 
-from __future__ import annotations
-
 import logging
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import data_type_of, has_any_index, properties_by_name
@@ -15,15 +14,10 @@ from weaviate._query.conditions import VALUE_KEYS, has_any_value
 from weaviate._query.stages import QueryApi
 from weaviate._server.objects import Pager
 from weaviate._server.schema_calls import active_tenants
+from weaviate.connect.connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WeaviateBaseError
-from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list, is_object
 
 _SAMPLE = 100
 _MOST_TENANTS = 10

@@ -1,23 +1,15 @@
 """The rules for the clauses that a query needs and may have, so that `page()` can give its exact total."""
 
-from __future__ import annotations
+from collections.abc import Mapping
+from typing import Any
 
-from typing import TYPE_CHECKING, Any
-
-from graphql import value_from_ast_untyped
+from graphql import ValueNode, value_from_ast_untyped
 
 from weaviate._query.workarounds.keyword_aggregates import check_keyword_search
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.searches import ALL_SEARCHES, DEPTH_SEARCHES
 from weaviate.search.thresholds import has_threshold
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from graphql import ValueNode
-
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject
 
 _OF_PAGES = {"after", "autocut", "boost", "consistencyLevel", "limit", "offset", "sort", "tenant", "where"}
 _OF_PAGES |= ALL_SEARCHES - {"ask"}

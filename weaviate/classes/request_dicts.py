@@ -1,29 +1,22 @@
 """Lets pydantic validate the filters, sorts and property names that a web client or a language model sends."""
 
-from __future__ import annotations
-
 import json
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Sequence
+from typing import Any
 
 from weaviate._core.definitions import measured_property, omit, reference_targets
 from weaviate._core.hints import REGENERATION
 from weaviate._core.time_to_live import TIMESTAMPS
 from weaviate.classes.class_definition import definition_of
 from weaviate.classes.filter_rules import MILLISECONDS, filter_errors
-from weaviate.classes.record import find_property, properties_of
+from weaviate.classes.record import Model, Record, find_property, properties_of
 from weaviate.classes.request_schemas import sort_schema, where_schema
 from weaviate.exceptions import WeaviateQueryError
 from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.searches import sort_content
 from weaviate.gql.validation import argument_errors, is_date
 from weaviate.gql.where import VALUE_KEYS, where_node
-from weaviate.types import is_list_or_tuple, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from weaviate.classes.record import Model, Record
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list_or_tuple, is_object
 
 _ADDITIONAL = {
     "creation_time": "_creationTimeUnix",

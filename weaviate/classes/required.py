@@ -4,18 +4,13 @@ Servers know no such rule. So the client checks each write to a typed class, and
 Only None and a missing key count as no value. An empty text, list or nested object is a value.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any
 
 from weaviate._core.arguments import property_name_of
+from weaviate.classes.property import TypedProperty
 from weaviate.exceptions import ResultValueError
 from weaviate.types import is_list_or_tuple, is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping, Sequence
-
-    from weaviate.classes.property import TypedProperty
 
 
 def is_or_has_required(property_: TypedProperty) -> bool:

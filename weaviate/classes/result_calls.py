@@ -1,15 +1,11 @@
 """One call of a result class: its arguments, and what the class did with them."""
 
-from __future__ import annotations
-
 import datetime
 import re
 from collections import deque
+from collections.abc import Callable, Sequence
 from decimal import Decimal
-from typing import TYPE_CHECKING, Any, Protocol
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+from typing import Any, Protocol
 
 _COLLECTIONS = (list, tuple, set, frozenset, deque)
 _MISSING = object()

@@ -1,7 +1,5 @@
 """The fields of the user's result classes, in one form for all kinds of classes."""
 
-from __future__ import annotations
-
 import dataclasses
 import inspect
 from collections.abc import Collection, Iterable, Mapping, MutableSequence, Sequence

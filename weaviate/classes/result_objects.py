@@ -5,16 +5,10 @@ values gets one more call, with these. A field to which the class then gives its
 A row is repeated beyond that only if it has no usable object yet.
 """
 
-from __future__ import annotations
+from collections.abc import Callable
+from typing import Any
 
-from typing import TYPE_CHECKING, Any
-
-from weaviate.classes.result_calls import Call
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from weaviate.classes.result_calls import Row
+from weaviate.classes.result_calls import Call, Row
 
 
 class ObjectFactory:

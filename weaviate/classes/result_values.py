@@ -1,7 +1,5 @@
 """Give a value of a query the type that an annotation of the user's result class names."""
 
-from __future__ import annotations
-
 import datetime
 import uuid
 from collections import deque

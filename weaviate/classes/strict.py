@@ -1,7 +1,5 @@
 """The building blocks of modules that `weaviate-codegen classes --strict` writes. `strict.pyi` has their types."""
 
-from __future__ import annotations
-
 from typing import Any, Self
 
 from weaviate.classes import additional, record, relations

@@ -5,17 +5,16 @@ from __future__ import annotations
 import datetime
 import re
 import uuid
+from collections.abc import Collection, Mapping
 from functools import cache, lru_cache, wraps
 from importlib import import_module
 from types import GenericAlias
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Literal, Never, TypedDict, cast, overload
 
+from weaviate.classes.property import TypedProperty
 from weaviate.classes.record import properties_of
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
-
-    from weaviate.classes.property import TypedProperty
 
     class _AnyText(str, Any):  # type: ignore[misc]
         """A string type that type checkers accept anywhere.

@@ -3,23 +3,16 @@
 # Properties offer editors only what programs use, so the modules of this package share private members.
 # pyright: reportPrivateUsage=false
 
-from __future__ import annotations
-
+from collections.abc import Iterable
 from functools import reduce
-from typing import TYPE_CHECKING, Any, Generic, NoReturn, cast
+from typing import Any, Generic, NoReturn, cast
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.tokenization import Whole
-from weaviate.classes.property import original_of
+from weaviate.classes.property import TypedProperty, original_of
 from weaviate.classes.property_paths import R, Selectable, first_property
-from weaviate.types import is_list_or_tuple, is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from weaviate.classes.property import TypedProperty
-    from weaviate.classes.record import Model
-    from weaviate.types import AnyDict, ClassName
+from weaviate.classes.record import Model
+from weaviate.types import AnyDict, ClassName, is_list_or_tuple, is_mapping
 
 
 class Condition(Generic[R]):

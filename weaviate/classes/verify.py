@@ -2,24 +2,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Coroutine, Iterable, Mapping
 from typing import TYPE_CHECKING, Any, cast, overload
 
 from weaviate._core.definitions import has_tenants, properties_by_name, section, vectors_by_name
 from weaviate.classes.class_definition import definition_of
-from weaviate.classes.record import properties_of
+from weaviate.classes.property import TypedProperty
+from weaviate.classes.record import Model, Record, properties_of
 from weaviate.classes.relations import Nesting, Reference
 from weaviate.classes.required import required_paths
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Coroutine, Iterable, Mapping
-
     from weaviate.async_client import AsyncClient
-    from weaviate.classes.property import TypedProperty
-    from weaviate.classes.record import Model, Record
     from weaviate.client import Client
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
 
 
 class Verifier:

@@ -1,18 +1,12 @@
 """Typed objects as the JSON of a web service, for pydantic and FastAPI. Keys are the names in Python."""
 
-from __future__ import annotations
-
+from collections.abc import Callable
 from copy import deepcopy
 from functools import cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import with_lists
-from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list
 
 _STRING, _NUMBER, _OBJECT = {"type": "string"}, {"type": "number"}, {"type": "object"}
 _TIME, _UUID = _STRING | {"format": "date-time"}, _STRING | {"format": "uuid"}

@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING, cast
 
 from weaviate._core.arguments import get_valid_uuid
 from weaviate.classification.config_builder import ConfigBuilder, get_classification
+from weaviate.connect.connection import Connection
 from weaviate.exceptions import WeaviateConnectionError
+from weaviate.types import UUID
 
 if TYPE_CHECKING:
     from weaviate import responses
-    from weaviate.connect.connection import Connection
-    from weaviate.types import UUID
 
 
 class Classification:

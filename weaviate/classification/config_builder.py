@@ -3,24 +3,21 @@
 from __future__ import annotations
 
 import operator
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 
 from weaviate._core.arguments import check_type, class_name_of, type_name
+from weaviate.classes.expressions import Condition
 from weaviate.connect import operations
-from weaviate.connect.flow import Pause
+from weaviate.connect.connection import Connection
+from weaviate.connect.flow import Flow, Pause
 from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import ResponseCannotBeDecodedException
 from weaviate.gql.where import rest_where
+from weaviate.types import AnyDict, ClassName, JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate.classes.expressions import Condition
-    from weaviate.connect.connection import Connection
-    from weaviate.connect.flow import Flow
     from weaviate.gql.argument_checker import Where
-    from weaviate.types import AnyDict, ClassName, JsonObject
 
 POLL_SECONDS = 2.0
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import argparse
 import math
 import re
 from pathlib import Path
@@ -10,8 +11,6 @@ from typing import TYPE_CHECKING
 from weaviate._core.terminal import HEADER_HELP, read_header, read_variable
 
 if TYPE_CHECKING:
-    import argparse
-
     from weaviate.client import Client
     from weaviate.connect.connection import Connection
 

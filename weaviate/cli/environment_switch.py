@@ -3,19 +3,14 @@
 The switch is one `.pth` file, which Python runs at startup. No package owns the file, so installers don't remove it.
 """
 
-from __future__ import annotations
-
 import site
 import sys
 import sysconfig
+from argparse import ArgumentParser, Namespace
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from weaviate.cli.connection_options import UsageError
 from weaviate.version import BESIDE
-
-if TYPE_CHECKING:
-    from argparse import ArgumentParser, Namespace
 
 _FILE_NAME = "weaviate-typed-switch.pth"
 

@@ -1,21 +1,15 @@
 """`weaviate import --if-exists update`: change only the values that the rows of a file have."""
 
-from __future__ import annotations
+from argparse import Namespace
 
-from typing import TYPE_CHECKING
-
+from weaviate.batch.results import UpdateResult
 from weaviate.cli.connection_options import UsageError
 from weaviate.cli.run_report import NOTHING_DELETED, RunReport
+from weaviate.client import Client
 from weaviate.exceptions import BatchError
 from weaviate.files.jobs.job_runs import UpdateRun
 from weaviate.files.options.import_request import UpdateArguments
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-
-    from weaviate.batch.results import UpdateResult
-    from weaviate.client import Client
-    from weaviate.files.sources import FileOptions
+from weaviate.files.sources import FileOptions
 
 
 def check_update_options(args: Namespace) -> None:

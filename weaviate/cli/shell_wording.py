@@ -1,7 +1,5 @@
 """Words the messages of the client for a command: with its options, in place of the arguments of the Python API."""
 
-from __future__ import annotations
-
 import re
 from ast import literal_eval
 

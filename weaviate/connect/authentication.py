@@ -1,24 +1,23 @@
 """Validation of a client's credentials and headers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from weaviate._core.arguments import check_type, type_name
-from weaviate.auth import AuthApiKey, AuthBearerToken, AuthCredentials
-from weaviate.connect.encoding import check_headers
-from weaviate.connect.header_functions import CredentialsUnavailableError, HeaderFunction, check_given_headers
+from weaviate.auth import AuthApiKey, AuthBearerToken, AuthCredentials, OidcAuth
+from weaviate.connect.encoding import ServerUrl, check_headers
+from weaviate.connect.header_functions import (
+    CredentialsUnavailableError,
+    GivenHeaders,
+    HeaderFunction,
+    Headers,
+    check_given_headers,
+)
+from weaviate.connect.transport import Response
 from weaviate.exceptions import UnauthorizedException
 from weaviate.util import is_weaviate_domain
 from weaviate.warnings import Warnings
-
-if TYPE_CHECKING:
-    from weaviate.auth import OidcAuth
-    from weaviate.connect.encoding import ServerUrl
-    from weaviate.connect.header_functions import GivenHeaders, Headers
-    from weaviate.connect.transport import Response
 
 _TOKEN_REFUSED = (
     "The server rejected the access token. Check auth_client_secret. If an AuthBearerToken has expired, "  # noqa: S105

@@ -3,31 +3,25 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any, Self
 
 from weaviate._core.arguments import check_type
 from weaviate.connect.base_connection import BaseConnection, encode_body
 from weaviate.connect.encoding import ServerUrl, check_call_path, encode_query
-from weaviate.connect.flow import drive, drive_async, respond
-from weaviate.connect.header_functions import HeaderSupply
+from weaviate.connect.flow import Flow, Steps, drive, drive_async, respond
+from weaviate.connect.header_functions import GivenHeaders, HeaderSupply
 from weaviate.connect.operations import decode_object, typed_result, without_unset
 from weaviate.connect.repeatable import is_repeatable
+from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.startup import META, wait_until_ready
-from weaviate.connect.transport import Request, Timeouts
-from weaviate.exceptions import (
-    WeaviateBaseError,
-)
+from weaviate.connect.transport import AsyncTransport, Deadline, Request, Response, Timeouts, Transport
+from weaviate.exceptions import WeaviateBaseError
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from weaviate.connect.flow import Flow, Steps
-    from weaviate.connect.header_functions import GivenHeaders
     from weaviate.connect.operations import Operation
-    from weaviate.connect.retry import RetryPolicy
-    from weaviate.connect.transport import AsyncTransport, Deadline, Response, Transport
     from weaviate.embedded import EmbeddedDB
-    from weaviate.types import JsonObject
 
 __all__ = ["AsyncConnection", "BaseConnection", "Connection", "check_startup_period", "is_repeatable"]
 

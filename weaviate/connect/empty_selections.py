@@ -3,19 +3,14 @@
 The checks read the encoded request. So they hold for every container and model, and for every generated package.
 """
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import parse_qsl
 
 import orjson
 
-from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from weaviate.connect.transport import Request
-    from weaviate.types import JsonObject
+from weaviate.connect.transport import Request
+from weaviate.types import JsonObject, is_list, is_object
 
 _SELECTING_REQUEST = re.compile(
     r"(?:(?P<tenants>DELETE /v1/schema/[^/]+/tenants)"

@@ -3,8 +3,6 @@
 Every value reaches the server as it was given, or raises an error. No value can change the structure of a request.
 """
 
-from __future__ import annotations
-
 import base64
 import contextlib
 import datetime
@@ -12,9 +10,10 @@ import json
 import math
 import re
 import uuid
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from enum import Enum
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import quote, unquote, urlsplit
 
 import orjson
@@ -22,9 +21,6 @@ import orjson
 from weaviate._core.arguments import CLASS_NAME, PROPERTY_NAME, check_type, is_numpy_time, rfc3339, type_name
 from weaviate.types import is_list_or_tuple, is_mapping
 from weaviate.version import __version__
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
 
 USER_AGENT = ("user-agent", f"weaviate-typed/{__version__}")
 

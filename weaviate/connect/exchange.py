@@ -1,28 +1,23 @@
 """One request through a transport of httpx2 or httpx, whether it is the client's own or a user's."""
 
-from __future__ import annotations
-
 import sys
+from collections.abc import Awaitable, Callable
 from contextlib import aclosing
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.transport import (
     LARGE_BODY,
+    Deadline,
+    Request,
     Response,
     keep_freed_memory,
     request_error,
     shortest,
     too_large_error,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
-
-    from weaviate.connect.encoding import ServerUrl
-    from weaviate.connect.transport import Deadline, Request
-    from weaviate.exceptions import WeaviateConnectionError
-
+from weaviate.exceptions import WeaviateConnectionError
 
 _AFTER_THE_LIBRARY = 0.01
 """The seconds by which our timer follows those of the library, whose errors tell whether the request was sent."""

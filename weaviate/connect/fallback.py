@@ -1,19 +1,13 @@
 """Fallback from the message API to the other API: GraphQL for queries, REST for batches, deletes and exports."""
 
-from __future__ import annotations
-
+from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
+from weaviate.connect.flow import Flow
 from weaviate.connect.message_api import MessagesUnavailableError
+from weaviate.connect.retry import Outcome
+from weaviate.connect.server_apis import ServerApis
 from weaviate.exceptions import WeaviateConnectionError
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from weaviate.connect.flow import Flow
-    from weaviate.connect.retry import Outcome
-    from weaviate.connect.server_apis import ServerApis
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,21 +1,16 @@
 """Conversions between packed 32-bit floats, as in protobuf messages, and the numbers that JSON responses contain."""
 
-from __future__ import annotations
-
 import math
 import struct
 import sys
 from array import array
+from collections.abc import Callable, Iterator, Sequence
 from decimal import Decimal
 from functools import cache, lru_cache
 from itertools import accumulate, pairwise
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import orjson
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
-
 
 __all__ = [
     "PackedVector",

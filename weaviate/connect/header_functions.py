@@ -4,26 +4,18 @@ A result is used for one request, and only a batch keeps it until then. Errors s
 of a function's exception, which may contain a secret.
 """
 
-from __future__ import annotations
-
-from collections.abc import Awaitable, Coroutine
+from collections.abc import Awaitable, Callable, Coroutine, Iterable, Mapping
 from contextvars import ContextVar
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 from weaviate._core.arguments import type_name
 from weaviate.connect.encoding import check_headers
-from weaviate.connect.flow import Call
+from weaviate.connect.flow import Call, Steps
+from weaviate.connect.retry import Outcome
 from weaviate.connect.server_apis import credential_in
+from weaviate.connect.transport import Deadline, Request
 from weaviate.exceptions import AuthenticationFailedException, WeaviateConnectionError
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
-
-    from weaviate.connect.flow import Steps
-    from weaviate.connect.retry import Outcome
-    from weaviate.connect.transport import Deadline, Request
-
 
 type Attempt = Callable[[Request, Deadline, int], Steps[Outcome]]
 

@@ -1,34 +1,22 @@
 """Requests to an OpenID Connect identity provider, written as steps without I/O. Errors and logs show no secrets."""
 
-from __future__ import annotations
-
 import base64
 import ipaddress
 import logging
 import time
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 from urllib.parse import unquote_plus, urlencode, urljoin, urlsplit
 
 from weaviate.connect.encoding import ServerUrl
-from weaviate.connect.flow import Send
+from weaviate.connect.flow import Send, Steps
 from weaviate.connect.header_functions import CredentialsUnavailableError
 from weaviate.connect.operations import object_or_none
 from weaviate.connect.retry import TRANSIENT_STATUSES
-from weaviate.connect.transport import Deadline, Request
-from weaviate.exceptions import (
-    SNIPPET_LENGTH,
-    AuthenticationFailedException,
-    ResponseCannotBeDecodedException,
-)
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from weaviate.connect.flow import Steps
-    from weaviate.connect.transport import AsyncTransport, Response, Transport
-
+from weaviate.connect.transport import AsyncTransport, Deadline, Request, Response, Transport
+from weaviate.exceptions import SNIPPET_LENGTH, AuthenticationFailedException, ResponseCannotBeDecodedException
 
 type TransportFactory = Callable[[ServerUrl], Transport | AsyncTransport]
 

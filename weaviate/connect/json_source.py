@@ -1,20 +1,16 @@
 """JSON arguments that are a dict, a file or a URL, as the v3 client accepts them."""
 
-from __future__ import annotations
-
 import json
 import time
+from collections.abc import Callable, Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlsplit
 
 from weaviate._core.arguments import path_text, type_name
 from weaviate.connect.tracebacks import HiddenSecrets
 from weaviate.connect.transport import Deadline
 from weaviate.types import is_mapping, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
 
 
 def json_object(value: Any, argument: str, *, clock: Callable[[], float] = time.monotonic) -> Mapping[str, Any]:

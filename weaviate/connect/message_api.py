@@ -1,26 +1,19 @@
 """The server's message API: the messages of its gRPC API, sent over its HTTP port."""
 
-from __future__ import annotations
-
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import unquote
 
 from weaviate.connect.encoding import encode_json
+from weaviate.connect.flow import Flow
 from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.connect.operations import message_call, object_or_none, unexpected_status
-from weaviate.connect.protobuf import decode
-from weaviate.connect.retry import TRANSIENT_STATUSES
+from weaviate.connect.protobuf import Shortcuts, decode
+from weaviate.connect.retry import TRANSIENT_STATUSES, Outcome
+from weaviate.connect.transport import Request, Response
 from weaviate.exceptions import ResponseCannotBeDecodedException, WeaviateConnectionError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from weaviate.connect.flow import Flow
-    from weaviate.connect.protobuf import Shortcuts
-    from weaviate.connect.retry import Outcome
-    from weaviate.connect.transport import Request, Response
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 FIRST_WITH_MESSAGES = (1, 38, 3)
 MESSAGE_PATH = "/v1/grpc-web/"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from functools import cache, cached_property
 from typing import TYPE_CHECKING, Any
 
@@ -9,8 +10,6 @@ from weaviate._core.arguments import release_numbers
 from weaviate.version import TRANSLATED
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from weaviate.connect.generated_api import PicklableModule
 
 

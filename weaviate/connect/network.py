@@ -5,6 +5,7 @@ from __future__ import annotations
 import ipaddress
 import os
 import ssl
+from collections.abc import Generator, Mapping
 from contextlib import suppress
 from typing import TYPE_CHECKING, cast
 
@@ -14,8 +15,6 @@ from weaviate.types import is_mapping
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Generator, Mapping
-
     from weaviate.types import Certificate, Proxies, Verify
 
 _PROXY_SCHEMES = ("http", "https", "all")

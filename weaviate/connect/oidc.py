@@ -1,20 +1,28 @@
 """OpenID Connect: discovery of the identity provider, token requests, and token refresh. No I/O of its own."""
 
-from __future__ import annotations
-
 import math
 import os
 import time
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 from weaviate._core.arguments import check_type
-from weaviate.auth import AuthBearerToken, AuthClientCredentials, AuthClientPassword
+from weaviate.auth import AuthBearerToken, AuthClientCredentials, AuthClientPassword, OidcAuth
 from weaviate.connect.authentication import bearer
-from weaviate.connect.flow import Detached, Pause
-from weaviate.connect.identity_provider import ClientRefusedError, Endpoint, GrantRefusedError, IdentityProvider
+from weaviate.connect.encoding import ServerUrl
+from weaviate.connect.flow import Detached, Pause, Steps
+from weaviate.connect.identity_provider import (
+    ClientRefusedError,
+    Endpoint,
+    Form,
+    GrantRefusedError,
+    IdentityProvider,
+    TransportFactory,
+)
 from weaviate.connect.retry import backoff
+from weaviate.connect.transport import Deadline
 from weaviate.exceptions import (
     AuthenticationFailedException,
     MissingScopeException,
@@ -23,16 +31,6 @@ from weaviate.exceptions import (
 )
 from weaviate.types import is_list
 from weaviate.warnings import Warnings
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from weaviate.auth import OidcAuth
-    from weaviate.connect.encoding import ServerUrl
-    from weaviate.connect.flow import Steps
-    from weaviate.connect.identity_provider import Form, TransportFactory
-    from weaviate.connect.transport import Deadline
-
 
 _REFRESH_MARGIN = 30.0
 _LONGEST_WAIT = 60.0

@@ -5,6 +5,7 @@ Other modules import generated operations from here.
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime
 from enum import Enum
@@ -14,6 +15,8 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import release_numbers
 from weaviate.connect.encoding import encode_json
+from weaviate.connect.flow import Flow
+from weaviate.connect.transport import Response
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
     ServerTooOldError,
@@ -23,16 +26,12 @@ from weaviate.exceptions import (
 from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from weaviate_rest import AsyncRestApi as AsyncRestApi  # noqa: PLC0414
     from weaviate_rest import Operation as Operation  # noqa: PLC0414
     from weaviate_rest import RestApi as RestApi  # noqa: PLC0414
     from weaviate_rest.operation import QueryValue
     from weaviate_rest.operations import *  # noqa: F403
 
-    from weaviate.connect.flow import Flow
-    from weaviate.connect.transport import Response
 else:  # hidden from type checkers, which would accept every misspelled operation
 
     def __getattr__(name: str) -> Any:

@@ -5,15 +5,10 @@ requests are replaced as a whole, by frames that have the same file, line and na
 `frame.clear()` would not do: it can't clear a running frame, and it would close a generator that another thread runs.
 """
 
-from __future__ import annotations
-
 import sys
-from types import FunctionType, TracebackType
-from typing import TYPE_CHECKING, cast
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from types import FrameType
+from collections.abc import Iterator
+from types import FrameType, FunctionType, TracebackType
+from typing import cast
 
 _PACKAGE = __name__.partition(".")[0]
 _HANDLERS = (

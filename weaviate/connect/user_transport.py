@@ -1,17 +1,13 @@
 """Transports of httpx2 and httpx that a user passes to the client, such as `httpx2.MockTransport`."""
 
-from __future__ import annotations
-
 import sys
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import Any, Protocol
 
 from weaviate._core.arguments import type_name
+from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.exchange import Exchange, parse_url
 from weaviate.connect.network import default_headers
-
-if TYPE_CHECKING:
-    from weaviate.connect.encoding import ServerUrl
-    from weaviate.connect.transport import Deadline, Request, Response
+from weaviate.connect.transport import Deadline, Request, Response
 
 
 class HttpxTransport(Protocol):

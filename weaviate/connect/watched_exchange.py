@@ -4,19 +4,18 @@ httpcore2 gives all reads of a response the same timeout, and keeps surplus byte
 "trace" reports each new network stream, and the `read` and `write` of that stream are wrapped.
 """
 
-from __future__ import annotations
-
 import ssl
 import time
 import weakref
 import zlib
+from collections.abc import AsyncIterator, Iterator
 from contextvars import ContextVar
 from dataclasses import replace
 from functools import partial
 from gzip import GzipFile
 from io import BytesIO
 from itertools import islice, pairwise
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 import httpcore2
 import httpx2
@@ -24,9 +23,6 @@ import httpx2
 from weaviate.connect.exchange import Exchange
 from weaviate.connect.retry import SLOW_SECONDS
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Iterator
 
 SLICE = 64 * 1024
 """The bytes that are written at a time. Each slice restarts the timeout, so a slow upload goes on while it advances."""

@@ -1,18 +1,12 @@
 """Protobuf encodings that all message types share: numbers, sizes, maps, and JSON as `google.protobuf.Struct`."""
 
-from __future__ import annotations
-
 import struct
+from collections.abc import Callable, Mapping
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate.connect.floats import json_number
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject
 
 type Write = Callable[[Any], bytes]
 type Read = Callable[[bytes, int], tuple[Any, int]]

@@ -1,17 +1,11 @@
 """`client.contextionary`: the vocabulary of the module text2vec-contextionary."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from weaviate._core.arguments import check_type
+from weaviate.connect.connection import Connection
+from weaviate.connect.flow import Flow
 from weaviate.connect.operations import Operation, decode_object, expect
-
-if TYPE_CHECKING:
-    from weaviate.connect.connection import Connection
-    from weaviate.connect.flow import Flow
-    from weaviate.connect.transport import Response
-    from weaviate.types import JsonObject
+from weaviate.connect.transport import Response
+from weaviate.types import JsonObject
 
 
 class Contextionary:

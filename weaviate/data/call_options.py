@@ -6,18 +6,17 @@ because ty accepts any keyword for an open one. A closed type can't be extended,
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
 
-from weaviate.types import Generic
+from weaviate.data.replication import ConsistencyLevel
+from weaviate.types import UUID, AnyDict, Generic, VectorInput
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
     from typing import TypedDict
 
     from weaviate.classes.expressions import Condition, Selectable
-    from weaviate.data.replication import ConsistencyLevel
     from weaviate.gql.argument_checker import LevelName, Where
-    from weaviate.types import UUID, AnyDict, VectorInput
 else:
 
     class TypedDict:

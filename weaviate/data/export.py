@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import weakref
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, cast
 
@@ -11,23 +12,19 @@ from weaviate._core.arguments import check_minimum, check_type, count_text
 from weaviate._core.imports import optional_package
 from weaviate._core.objects import as_array, with_default_vector, with_each_vector
 from weaviate._core.terminal import is_shown, progress_bar
-from weaviate._objects.arrow_columns import unpacked
+from weaviate._objects.arrow_columns import ArrowColumns, ArrowTable, unpacked
 from weaviate._objects.object_origin import typed_page
-from weaviate._scan.uuid_ranges import UuidRanges
+from weaviate._scan.object_reader import ObjectReader, Page
+from weaviate._scan.uuid_ranges import UuidRange, UuidRanges
+from weaviate.connect.connection import AsyncConnection, Connection
 from weaviate.connect.flow import BackgroundTasks, BackgroundThreads
+from weaviate.types import ClassName, JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
-
     import pandas as pd  # pyright: ignore[reportMissingTypeStubs]
     import polars as pl
 
-    from weaviate._objects.arrow_columns import ArrowColumns, ArrowTable
-    from weaviate._scan.object_reader import ObjectReader, Page
-    from weaviate._scan.uuid_ranges import UuidRange
-    from weaviate.connect.connection import AsyncConnection, Connection
     from weaviate.data.vector_map import Figure, Reducer
-    from weaviate.types import ClassName, JsonObject
 
 _LOG = logging.getLogger("weaviate")
 

@@ -2,20 +2,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, TypedDict
 
 from weaviate._core.arguments import check_minimum, check_type, count_text
 from weaviate._core.definitions import UNNAMED, section
 from weaviate._core.imports import optional_package
+from weaviate._objects.arrow_columns import ArrowColumns
 from weaviate.display.html_tables import value_html
+from weaviate.types import JsonObject
 from weaviate.version import install_command
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate._objects.arrow_columns import ArrowColumns
     from weaviate._scan.object_reader import ObjectReader
-    from weaviate.types import JsonObject
 
 Figure: TypeAlias = Any
 """A `plotly.graph_objects.Figure`. The package plotly has no type information."""

@@ -1,17 +1,11 @@
 """HTML tables for notebooks. `value_html` escapes every name and value, so stored text can't inject markup."""
 
-from __future__ import annotations
-
+from collections.abc import Iterator, Mapping, Sequence
 from html import escape
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from weaviate._core.arguments import check_type, count_text, with_lists
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject
 
 MOST_ROWS = 20
 _MOST_ITEMS = 5

@@ -3,22 +3,17 @@
 The key's file is a stored format. The lock's text means something only while a server holds the lock.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import secrets
 import sys
+from collections.abc import Generator
 from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass
-from typing import TYPE_CHECKING
+from pathlib import Path
+from typing import BinaryIO, Literal
 
 from weaviate.exceptions import WeaviateStartUpError
-
-if TYPE_CHECKING:
-    from collections.abc import Generator
-    from pathlib import Path
-    from typing import BinaryIO, Literal
 
 _KEY_FILE = "weaviate-embedded.key"
 _KEY_FORMAT = 1

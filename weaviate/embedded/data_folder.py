@@ -4,19 +4,15 @@ Weaviate opens data only under the same node name, and upgrades it irreversibly.
 That file is a stored format: its keys are the fields of `Writer`.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re
+from collections.abc import Iterator
 from dataclasses import asdict, dataclass
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 from weaviate.types import is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 _NOTE = "weaviate-embedded.json"
 _VERSION_BEFORE_RAFT = "1.23.0"

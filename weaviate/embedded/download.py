@@ -1,7 +1,5 @@
 """Finds the binary of the embedded server in the cache, or downloads, verifies and unpacks it."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os
@@ -12,17 +10,15 @@ import sys
 import tarfile
 import tempfile
 import zipfile
+from collections.abc import Generator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import IO, TYPE_CHECKING, cast
+from typing import IO, cast
 from urllib.parse import urlsplit, urlunsplit
 
 from weaviate.connect.http import open_url
 from weaviate.embedded.options import LATEST, release_tag
 from weaviate.exceptions import WeaviateConnectionError, WeaviateStartUpError
-
-if TYPE_CHECKING:
-    from collections.abc import Generator
 
 BINARY_VARIABLE = "WEAVIATE_BINARY"
 RELEASES = "https://github.com/weaviate/weaviate/releases/download"

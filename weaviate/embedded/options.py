@@ -1,7 +1,5 @@
 """The options of embedded mode."""
 
-from __future__ import annotations
-
 import os
 import re
 from dataclasses import dataclass, field

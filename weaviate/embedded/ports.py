@@ -4,8 +4,6 @@ A server binds its ports seconds after they were chosen. If the server of a para
 that time, both clients would use one database.
 """
 
-from __future__ import annotations
-
 import socket
 from contextlib import ExitStack, suppress
 

@@ -5,18 +5,13 @@ SIGKILL, so no server is left running. On Linux the server is also killed if thi
 without the packages of the client, and imports only the standard library.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import signal
 import subprocess
 import sys
 import threading
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+from collections.abc import Callable, Sequence
 
 SECONDS_TO_STOP = 10.0
 PR_SET_PDEATHSIG = 1

@@ -1,18 +1,13 @@
 """The notes and errors that an import reports, and a counter of uuids."""
 
-from __future__ import annotations
-
 import shlex
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from struct import Struct
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import Any, Protocol
 
 from weaviate.types import is_list, is_mapping, printable
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
 
 ROW_ERRORS = (TypeError, ValueError, LookupError, AttributeError, OverflowError, RecursionError)
 """The exceptions that fail a single row, and don't stop the import."""

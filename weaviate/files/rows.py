@@ -1,24 +1,19 @@
 """The output of a source: a `Layout` with all that it knows, and its rows in chunks."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Collection, Mapping, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from weaviate._core.definitions import ABOUT
 from weaviate._core.uuids import is_blank, is_uuid
 from weaviate._given.object_tenants import is_stored_object
 from weaviate._given.typed_objects import Sent
+from weaviate.batch.results import SkippedRow
 from weaviate.files.import_report import Note, UuidCounter
+from weaviate.files.values.column_survey import Columns
 from weaviate.files.values.table_cells import PLAIN_TYPES
 from weaviate.types import JsonObject, is_list, is_list_or_tuple, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Mapping, Sequence
-
-    from weaviate.batch.results import SkippedRow
-    from weaviate.files.values.column_survey import Columns
 
 Line = tuple[int, list[str]]
 """The number of a line and its cells."""

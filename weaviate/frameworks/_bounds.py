@@ -10,17 +10,16 @@ So a property can prove that a number or a boolean matches, but never that a tex
 it widens `possible` or narrows `sure`, which only costs time.
 """
 
-from __future__ import annotations
-
 import json
 import re
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from itertools import product
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import Any, TypeAlias
 from uuid import UUID
 
 from weaviate._core.definitions import STOPWORDS
@@ -29,25 +28,22 @@ from weaviate.frameworks._filters import (
     RANGES,
     And,
     Compare,
+    Filter,
     HasId,
     HasKey,
     HasLabel,
     Inside,
     Not,
+    Number,
     Or,
     as_number,
     as_time,
     has_zone,
     on_the_clock,
 )
+from weaviate.frameworks._metadata import Metadata
 from weaviate.frameworks._stored_document import StoredDocument
 from weaviate.util import generate_uuid5
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-
-    from weaviate.frameworks._filters import Filter, Number
-    from weaviate.frameworks._metadata import Metadata
 
 Where: TypeAlias = Condition[StoredDocument] | bool
 """A filter for the server. True stands for all documents, and False for none."""

@@ -3,23 +3,19 @@
 `matches` judges the metadata as it was given. docs/reference/store-rules.md has its rules in words.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import re
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, datetime, time
 from decimal import Decimal
 from functools import lru_cache
 from operator import eq, ge, gt, le, lt
-from typing import TYPE_CHECKING, Any, Literal, TypeAlias
+from typing import Any, Literal, TypeAlias
 
 from weaviate.frameworks._metadata_json import from_json, to_json
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
 
 Operator: TypeAlias = Literal["==", "<", "<=", ">", ">=", "contains", "has_text", "has_text_in_any_case"]
 Number: TypeAlias = int | float | Decimal

@@ -1,27 +1,21 @@
 """The gateway as an ASGI application."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, MutableMapping
 from concurrent.futures import ThreadPoolExecutor
 from contextvars import copy_context
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import quote
 
 from weaviate.connect.async_http import AsyncHttpTransport
-from weaviate.connect.flow import drive_async
+from weaviate.connect.flow import Steps, drive_async
 from weaviate.connect.network import Network
 from weaviate.connect.transport import Request, Response
 from weaviate.gateway.limits import Limits
 from weaviate.gateway.proxy import Gateway, takes_long, upstream_url
-from weaviate.local.http_server import IDLE_TIMEOUT, header_lines
-
-if TYPE_CHECKING:
-    from weaviate.connect.flow import Steps
-    from weaviate.local.http_server import BodyLimit
+from weaviate.local.http_server import IDLE_TIMEOUT, BodyLimit, header_lines
 
 type Event = MutableMapping[str, Any]
 type Receive = Callable[[], Awaitable[Event]]

@@ -1,18 +1,17 @@
 """The command `python -m weaviate.gateway`."""
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import sys
 import threading
+from collections.abc import Generator, Iterable, Sequence
 from concurrent.futures import CancelledError
 from contextlib import ExitStack, closing, contextmanager
-from typing import TYPE_CHECKING
 
 from weaviate._core.imports import optional_package
 from weaviate._core.terminal import CommandParser, escape_unknown_characters
 from weaviate.connect.async_http import AsyncHttpTransport
+from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.flow import drive_async
 from weaviate.connect.network import Network
 from weaviate.connect.transport import Request, Response
@@ -21,12 +20,6 @@ from weaviate.gateway.proxy import Gateway, upstream_url
 from weaviate.local.allowed_hosts import AllowedHosts
 from weaviate.local.grpc_server import AtEnd, GrpcServer
 from weaviate.local.http_server import wait_for_signal
-
-if TYPE_CHECKING:
-    from collections.abc import Generator, Iterable, Sequence
-
-    from weaviate.connect.encoding import ServerUrl
-
 
 DESCRIPTION = """\
 Answer GraphQL queries for a Weaviate server whose GraphQL API is off.

@@ -1,19 +1,15 @@
 """The limits of the gateway, which keep one request from using up its memory or time."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Iterable, Iterator
 from dataclasses import asdict, dataclass
 from itertools import chain, islice
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import check_type
 from weaviate.gql.document import STRING_COMMENT_OR_VECTOR
 from weaviate.local.http_server import MAX_BODY_BYTES
 from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
 
 _TOKEN = re.compile(rf"{STRING_COMMENT_OR_VECTOR.pattern}|-?\d[\d.]*(?:[eE][+-]?\d+)?|\w+|\.\.\.|[^\s,]", re.DOTALL)
 

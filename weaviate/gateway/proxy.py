@@ -9,6 +9,7 @@ import string
 import threading
 import time
 from collections import OrderedDict
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
 from urllib.parse import quote, unquote
@@ -27,11 +28,11 @@ from weaviate._server.error_texts import graphql_refusal
 from weaviate.connect.authentication import cluster_headers
 from weaviate.connect.connection import BaseConnection
 from weaviate.connect.encoding import ServerUrl
-from weaviate.connect.flow import respond
+from weaviate.connect.flow import Flow, Steps, respond
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.server_apis import SERVER_DATE_HEADER, ServerApis, credential_in
 from weaviate.connect.tracebacks import hide_secrets
-from weaviate.connect.transport import Request, Response, Timeouts
+from weaviate.connect.transport import AsyncTransport, Request, Response, Timeouts, Transport
 from weaviate.exceptions import (
     GraphQLRequiredError,
     QueryTypeError,
@@ -44,22 +45,16 @@ from weaviate.exceptions import (
 )
 from weaviate.gateway.limits import Limits, has_more_tokens
 from weaviate.gql.argument_checker import default_checker
-from weaviate.gql.execute import QueryDocument, QueryText
+from weaviate.gql.execute import QueryDocument, QueryLike, QueryText
 from weaviate.gql.searches import DEPTH_SEARCHES
 from weaviate.gql.variables import inline_variables
 from weaviate.local.http_server import BodyLimit
 from weaviate.search.fields import SelectedField, document_of
 from weaviate.search.known_names import KnownNames
-from weaviate.types import is_list, is_object
+from weaviate.types import JsonObject, is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping, Sequence
-
-    from weaviate.connect.flow import Flow, Steps
-    from weaviate.connect.transport import AsyncTransport, Transport
-    from weaviate.gql.execute import QueryLike
     from weaviate.search.fields import SelectedField
-    from weaviate.types import JsonObject
 
 
 _QUERIES = frozenset({"/v1/graphql", "/v1/graphql/batch"})

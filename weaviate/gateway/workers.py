@@ -4,8 +4,6 @@ The supervisor of uvicorn is not used. It keeps its port open while the workers 
 and then be reset.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import logging
 import multiprocessing
@@ -13,22 +11,18 @@ import signal
 import socket
 import threading
 import time
+from collections.abc import Generator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import uvicorn
 
-from weaviate.gateway.asgi import GatewayApp
+from weaviate.connect.transport import Request, Response
+from weaviate.gateway.asgi import GatewayApp, Receive
+from weaviate.gateway.limits import Limits
+from weaviate.local.allowed_hosts import AllowedHosts
 from weaviate.local.http_server import IDLE_TIMEOUT, host_and_port
-
-if TYPE_CHECKING:
-    from collections.abc import Generator
-
-    from weaviate.connect.transport import Request, Response
-    from weaviate.gateway.asgi import Receive
-    from weaviate.gateway.limits import Limits
-    from weaviate.local.allowed_hosts import AllowedHosts
 
 _BACKLOG = 2048
 

@@ -15,7 +15,7 @@ import pickle
 import re
 import sys
 import uuid
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from decimal import Decimal
 from enum import Enum
 from fractions import Fraction
@@ -24,6 +24,7 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
 
 import weaviate_graphql.tables
+from graphql import ValueNode
 
 from weaviate._core.arguments import get_vector, is_single_row, rfc3339, type_name
 from weaviate._core.hints import did_you_mean, with_regeneration
@@ -43,9 +44,6 @@ from weaviate.gql.document import (
 from weaviate.types import is_list, is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from graphql.language import ValueNode
     from weaviate_graphql import arguments
     from weaviate_graphql import types as generated
 

@@ -3,13 +3,12 @@
 The nodes are the same for graphql-core 3.2 and 3.3. They are shared between documents, so never change one.
 """
 
-from __future__ import annotations
-
 import re
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import fields, is_dataclass
 from functools import cached_property, lru_cache
 from operator import attrgetter
-from typing import TYPE_CHECKING, Any, TypeVar, cast
+from typing import Any, TypeVar, cast
 
 import orjson
 from graphql import (
@@ -22,6 +21,7 @@ from graphql import (
     InlineFragmentNode,
     IntValueNode,
     ListValueNode,
+    Location,
     NamedTypeNode,
     NameNode,
     Node,
@@ -29,8 +29,10 @@ from graphql import (
     ObjectValueNode,
     OperationDefinitionNode,
     OperationType,
+    SelectionNode,
     SelectionSetNode,
     StringValueNode,
+    ValueNode,
     Visitor,
     parse,
     print_ast,
@@ -40,12 +42,6 @@ from graphql import (
 from weaviate.connect.repeatable import STRING_OR_COMMENT
 from weaviate.exceptions import QueryValueError
 from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Sequence
-
-    from graphql.language import Location, SelectionNode, ValueNode
-
 
 N = TypeVar("N", bound=Node)
 

@@ -3,41 +3,35 @@
 from __future__ import annotations
 
 import logging
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cache
-from typing import TYPE_CHECKING, Any, Protocol, cast
+from types import ModuleType
+from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
+
+from graphql import DocumentNode
 
 from weaviate._core.hints import is_about_vector_names
 from weaviate._server.catalog import Catalog, read_vector_names
+from weaviate.config import Config
 from weaviate.connect import operations
-from weaviate.connect.flow import OneDeadline
+from weaviate.connect.flow import Flow, OneDeadline
 from weaviate.connect.operations import decode_object
 from weaviate.connect.retry import with_advice_on_overload
-from weaviate.connect.transport import extend_message
+from weaviate.connect.transport import Response, extend_message
 from weaviate.exceptions import (
     QueryValueError,
     UnexpectedStatusCodeException,
     WeaviateConnectionError,
     WeaviateGraphQLError,
 )
-from weaviate.gql.argument_checker import ArgumentChecker, default_checker
+from weaviate.gql.argument_checker import ArgumentChecker, QueryTables, default_checker
 from weaviate.gql.document import fields_of, parse_document, print_node, selections
-from weaviate.types import printable
+from weaviate.types import JsonObject, printable
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from types import ModuleType
-    from typing import TypeAlias
-
-    from graphql.language import DocumentNode
-
-    from weaviate.config import Config
-    from weaviate.connect.flow import Flow
-    from weaviate.connect.transport import Response
-    from weaviate.gql.argument_checker import QueryTables
     from weaviate.gql.validation import SchemaCheck
-    from weaviate.types import JsonObject
 
     SendQuery: TypeAlias = "Callable[[QueryLike, str | None], Flow[JsonObject]]"
 

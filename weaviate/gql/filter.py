@@ -3,12 +3,11 @@
 Each class checks its content when it is made, and `str()` returns its text in a query.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
+from collections.abc import Sequence
 from copy import deepcopy
 from enum import Enum
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate.gql import searches
 from weaviate.gql.argument_checker import WHERE_OPERATORS, checked_mapping, default_checker
@@ -16,12 +15,8 @@ from weaviate.gql.builder import GraphQL
 from weaviate.gql.document import argument_node, print_node
 from weaviate.gql.searches import argument_text
 from weaviate.gql.where import VALUE_KEYS, where_node
+from weaviate.types import AnyDict
 from weaviate.warnings import Warnings
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate.types import AnyDict
 
 __all__ = [
     "ALL_VALUE_TYPES",

@@ -3,20 +3,14 @@
 These functions reject only contradictions. The dict that they return is checked like one that the caller wrote.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any, cast
+from collections.abc import Mapping, Sequence
+from typing import Any, cast
 
 from weaviate._core.definitions import omit
 from weaviate.exceptions import QueryTypeError, QueryValueError
 from weaviate.gql.argument_checker import checked_mapping, is_list_like, vector_value, wrong_type
-from weaviate.types import is_list, is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from weaviate.gql.document import VectorValueNode
-    from weaviate.types import AnyDict, JsonObject
+from weaviate.gql.document import VectorValueNode
+from weaviate.types import AnyDict, JsonObject, is_list, is_mapping
 
 TARGET_KEYWORDS = frozenset({"combine", "weights"})
 OPERATOR_KEYWORDS = frozenset({"minimum_match", "search_operator"})

@@ -1,26 +1,18 @@
 """Fit the query vectors of a search to the multi-vectors of its class, where their shape alone is ambiguous."""
 
-from __future__ import annotations
+from collections.abc import Collection, Mapping
+from typing import Any, cast
 
-from typing import TYPE_CHECKING, Any, cast
-
-from graphql import ListValueNode, ObjectValueNode, value_from_ast_untyped
+from graphql import ListValueNode, ObjectValueNode, ValueNode, value_from_ast_untyped
 
 from weaviate._core.definitions import multi_vector_names
 from weaviate._server.catalog import Catalog
+from weaviate.connect.connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.argument_checker import json_value
 from weaviate.gql.document import VectorValueNode, list_node, object_node
 from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
-
-    from graphql.language import ValueNode
-
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow
-
 
 # An array of shape (1, n) is ambiguous. It must be sent as a multi-vector if the target vector is a multi-vector.
 #

@@ -20,26 +20,18 @@ from typing import (
     get_type_hints,
 )
 
+from graphql import ValueNode
+
 from weaviate._core.arguments import decay_origin
 from weaviate._core.tokenization import Words
 from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.exceptions import QueryValueError
-from weaviate.gql.argument_checker import (
-    ArgumentChecker,
-    default_checker,
-    string_value,
-    wrong_type,
-)
+from weaviate.gql.argument_checker import ArgumentChecker, Check, default_checker, string_value, wrong_type
 from weaviate.gql.where import METADATA, where_node
 from weaviate.types import AnyDict, is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
-    from graphql.language import ValueNode
-
-    from weaviate.gql.argument_checker import (
-        Check,
-        Where,
-    )
+    from weaviate.gql.argument_checker import Where
 
 
 Curve: TypeAlias = Literal["exp", "gauss", "linear"]

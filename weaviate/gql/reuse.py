@@ -15,20 +15,16 @@ same paths and operators, and a filter or sort that was sent still takes no addi
 The errors don't name the earlier value, which may be another user's.
 """
 
-from __future__ import annotations
-
 import sys
+from collections.abc import Container, Iterable, Mapping
 from contextlib import suppress
 from threading import RLock, get_ident, local
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from graphql import ValueNode
 
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.where import differs_only_in_values, is_same_filter
-
-if TYPE_CHECKING:
-    from collections.abc import Container, Iterable, Mapping
-
-    from graphql import ValueNode
 
 SELECTION = "selection"
 """The name for all clauses that select something, such as `with_additional`."""

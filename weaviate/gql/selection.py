@@ -1,27 +1,18 @@
 """The fields that a query selects: properties, references and `_additional`."""
 
-from __future__ import annotations
-
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, TypeAlias, cast
+from typing import Any, TypeAlias, cast
 
-from graphql import GraphQLError, parse
+from graphql import ArgumentNode, GraphQLError, NamedTypeNode, SelectionNode, ValueNode, parse
 from graphql.language import FieldNode, InlineFragmentNode, OperationDefinitionNode, SelectionSetNode
 
 from weaviate._core.hints import did_you_mean, with_regeneration
 from weaviate.exceptions import AdditionalPropertiesException, QueryAttributeError, QueryTypeError, QueryValueError
-from weaviate.gql.argument_checker import json_value, wrong_type
+from weaviate.gql.argument_checker import ArgumentChecker, ResultField, json_value, wrong_type
 from weaviate.gql.document import argument_node, checked_name, field_node, fragment_node, key_of, print_node, selections
 from weaviate.types import is_list, is_list_or_tuple, is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from graphql.language import ArgumentNode, NamedTypeNode, SelectionNode, ValueNode
-
-    from weaviate.gql.argument_checker import ArgumentChecker, ResultField
 
 
 @dataclass

@@ -8,36 +8,33 @@ uses a variable expects an enum. The variable's declared type can't be used for 
 class and the server.
 """
 
-from __future__ import annotations
-
 import math
-from typing import TYPE_CHECKING, Any, NamedTuple, cast
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple, cast
 
 from graphql import (
     REMOVE,
     SKIP,
+    ArgumentNode,
     DocumentNode,
+    FieldNode,
     FragmentDefinitionNode,
+    FragmentSpreadNode,
     ListValueNode,
     NonNullTypeNode,
     ObjectValueNode,
     OperationDefinitionNode,
+    ValueNode,
+    VariableDefinitionNode,
     VariableNode,
     Visitor,
     visit,
 )
 
 from weaviate.exceptions import QueryValueError
-from weaviate.gql.argument_checker import json_value
+from weaviate.gql.argument_checker import ArgumentChecker, QueryTables, ResultField, json_value
 from weaviate.gql.document import VectorValueNode, argument_node, checked_name, list_node, object_node
 from weaviate.types import is_list_or_tuple, is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from graphql import ArgumentNode, FieldNode, FragmentSpreadNode, ValueNode, VariableDefinitionNode
-
-    from weaviate.gql.argument_checker import ArgumentChecker, QueryTables, ResultField
 
 _UNKNOWN = ""
 """The type of an argument or key that is not in the generated tables. Its value is written as plain JSON data."""

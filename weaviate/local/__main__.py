@@ -1,11 +1,9 @@
 """`python -m weaviate.local`: run a local server for other processes and languages."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import sys
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from weaviate._core.terminal import CommandParser, escape_unknown_characters
 from weaviate.exceptions import WeaviateBaseError
@@ -16,9 +14,6 @@ from weaviate.local.server_settings import VARIABLES, data_file
 from weaviate.local.serving import serve
 from weaviate.local.vectorizer import HashingVectorizer
 from weaviate.version import install_command
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
 
 DESCRIPTION = f"""\
 Run a local server that behaves like Weaviate {VERSION}, for development and tests.

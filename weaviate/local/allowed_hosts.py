@@ -5,21 +5,14 @@ site's pages read and write. Only the Host header shows the difference. Programs
 name, such as that of a container's host.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Mapping
 from urllib.parse import urlsplit
 
 import orjson
 
 from weaviate._core.arguments import check_type
 from weaviate.connect.network import parse_address
-from weaviate.connect.transport import Response
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from weaviate.connect.transport import Request
+from weaviate.connect.transport import Request, Response
 
 
 class AllowedHosts:

@@ -4,27 +4,21 @@ A backup is a folder. It has `backup_config.json` and `restore_config.json`, lik
 are in a local-mode database file, which a real server can't read.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
+from collections.abc import Iterable, Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import orjson
 
 from weaviate.backup.class_choice import matches, patterns_among
 from weaviate.exceptions import WeaviateConnectionError
-from weaviate.local.exchange import VERSION, LocalResponse, Refusal
+from weaviate.local.exchange import VERSION, LocalRequest, LocalResponse, Refusal
 from weaviate.local.json_values import mapping, sequence
 from weaviate.local.objects.property_values import date_text
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from weaviate.local.exchange import LocalRequest
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.store import Store
+from weaviate.local.server_settings import ServerState
+from weaviate.local.storage.store import Store
 
 BACKUP, RESTORE, CLASSES = "backup_config.json", "restore_config.json", "classes.db"
 GIGABYTE = 2**30

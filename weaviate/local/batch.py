@@ -1,17 +1,16 @@
 """The endpoints `/v1/batch`: add many objects or references, and delete objects by a filter."""
 
-from __future__ import annotations
-
 import uuid
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core import server_faults
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import is_reference
 from weaviate._core.objects import vector_fields
-from weaviate.local.exchange import DepthRefusal, LocalResponse, Refusal, invalid
+from weaviate.local.exchange import DepthRefusal, LocalRequest, LocalResponse, Refusal, invalid
 from weaviate.local.expiry import UPDATED
 from weaviate.local.json_values import mapping, objects
 from weaviate.local.objects import auto_schema
@@ -19,19 +18,12 @@ from weaviate.local.objects.beacons import BeaconTarget, check_uri, classed, par
 from weaviate.local.objects.object_handlers import show_given_vectors
 from weaviate.local.objects.preparation import check_id, class_of, create_tenants, prepare
 from weaviate.local.search.filters import Evaluation, parse_filter
-from weaviate.local.storage.collection import NoPartition
+from weaviate.local.server_settings import ServerState
+from weaviate.local.storage.collection import Collection, NoPartition
 from weaviate.local.storage.partition import READ_ONLY
-from weaviate.local.vectorizer import add_vectors
+from weaviate.local.storage.store import Store
+from weaviate.local.vectorizer import Draft, add_vectors
 from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from weaviate.local.exchange import LocalRequest
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.store import Store
-    from weaviate.local.vectorizer import Draft
 
 Body = dict[str, Any]
 # The zero value of Go's time, the year 1, in milliseconds:

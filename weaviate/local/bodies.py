@@ -4,10 +4,9 @@ A shape describes the expected types of a body. Shapes are generated from the Op
 matches every shape, and fields without a shape are not checked.
 """
 
-from __future__ import annotations
-
+from collections.abc import Callable, Mapping
 from math import hypot
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import orjson
 from weaviate_rest.shapes import BODIES, SCHEMAS, Shape
@@ -16,9 +15,6 @@ from weaviate._core.arguments import FLOAT32_MAX
 from weaviate.local.exchange import router
 from weaviate.local.json_values import excerpt
 from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
 
 NUMBERS = frozenset({int, float})
 

@@ -1,19 +1,15 @@
 """An embedding model as the vectorizer of local mode. It runs on ONNX Runtime, which is much smaller than PyTorch."""
 
-from __future__ import annotations
-
 import json
 import logging
 import os
 from collections import defaultdict
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal
+from typing import Any, Literal
 
 from weaviate._core.imports import optional_package
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
 
 DEFAULT_MODEL = "Xenova/all-MiniLM-L6-v2"
 """The default model. Never change it: stored vectors are comparable only with vectors from the same model."""

@@ -1,12 +1,8 @@
 """The request and response types of local mode's handlers, and the exceptions that become error responses."""
 
-from __future__ import annotations
-
+from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
+from typing import Any
 
 VERSION = "1.41.3"
 """The server version that local mode behaves like."""

@@ -3,21 +3,16 @@
 https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/ttl/config.go
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
 from weaviate._core.definitions import has_any_index
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import objects
 from weaviate.local.objects.property_values import nanoseconds
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from weaviate.local.server_settings import Settings
-    from weaviate.local.storage.partition import StoredObject
-    from weaviate.local.storage.store import Store
+from weaviate.local.server_settings import Settings
+from weaviate.local.storage.partition import StoredObject
+from weaviate.local.storage.store import Store
 
 CREATED, UPDATED = "_creationTimeUnix", "_lastUpdateTimeUnix"
 

@@ -1,7 +1,5 @@
 """Consistent copies of a file of local mode."""
 
-from __future__ import annotations
-
 import os
 import sqlite3
 import tempfile

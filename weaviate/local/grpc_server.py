@@ -1,11 +1,10 @@
 """The gRPC port of local mode and of the gateway. Each call is converted to the equivalent HTTP request."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from importlib import import_module
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 from weaviate.connect.message_api import MESSAGE_HEADERS, RefusedCall
 from weaviate.connect.operations import object_or_none
@@ -15,9 +14,6 @@ from weaviate.local.messages.batch_methods import BatchStream
 from weaviate.local.messages.methods import METHODS
 from weaviate.local.server import HEALTH_CHECK, MESSAGE_PATH, SERVICE
 from weaviate.version import install_command
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
 
 type AtEnd = Callable[[Callable[[], object]], bool]
 

@@ -1,7 +1,5 @@
 """The HTTP/1.1 server of local mode."""
 
-from __future__ import annotations
-
 import logging
 import signal
 import socket
@@ -9,17 +7,15 @@ import socketserver
 import sys
 import threading
 import time
+from collections.abc import Callable, Generator, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from http.server import BaseHTTPRequestHandler
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import orjson
 
 from weaviate.connect.transport import Request, Response
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Generator, Iterator
 
 MAX_BODY_BYTES = 2**30
 IDLE_TIMEOUT = 120

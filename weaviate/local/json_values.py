@@ -1,7 +1,5 @@
 """Helpers to read and validate decoded JSON values, and to format them as the server does."""
 
-from __future__ import annotations
-
 import re
 import uuid
 from decimal import Decimal

@@ -4,33 +4,26 @@ This implements `/v1/classifications`. A classification is finished when its req
 stored result.
 """
 
-from __future__ import annotations
-
 import uuid
+from array import array
 from collections import Counter
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.definitions import is_reference
 from weaviate.local.batch import show_filter
-from weaviate.local.exchange import LocalResponse, Refusal, lacking, or_404
+from weaviate.local.exchange import LocalRequest, LocalResponse, Refusal, lacking, or_404
 from weaviate.local.json_values import excerpt, mapping, optional_object, sequence
 from weaviate.local.objects.beacons import parse
-from weaviate.local.search.filters import Evaluation, parse_filter
+from weaviate.local.search.filters import Evaluation, WhereClause, parse_filter
 from weaviate.local.search.vectors import nearest
+from weaviate.local.server_settings import ServerState
+from weaviate.local.storage.collection import Collection
+from weaviate.local.storage.partition import Partition, StoredObject
+from weaviate.local.storage.store import Store
 from weaviate.types import is_object
-
-if TYPE_CHECKING:
-    from array import array
-    from collections.abc import Mapping, Sequence
-
-    from weaviate.local.exchange import LocalRequest
-    from weaviate.local.search.filters import WhereClause
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.partition import Partition, StoredObject
-    from weaviate.local.storage.store import Store
 
 KNN = "knn"
 DEFAULT_NEIGHBORS = 3

@@ -1,17 +1,12 @@
 """The endpoints that describe the server: `/v1`, `/v1/meta`, `/v1/nodes` and `/v1/.well-known`."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate.connect.startup import LOCAL_MODE_HEADER
-from weaviate.local.exchange import VERSION, LocalResponse, Refusal
+from weaviate.local.exchange import VERSION, LocalRequest, LocalResponse, Refusal
 from weaviate.local.modules import MODULE, module_names
-
-if TYPE_CHECKING:
-    from weaviate.local.exchange import LocalRequest
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.collection import Collection
+from weaviate.local.server_settings import ServerState
+from weaviate.local.storage.collection import Collection
 
 _TAG = "https://docs.weaviate.io/weaviate/api/rest#tag"
 LINKS = (

@@ -1,17 +1,12 @@
 """The module names that local mode accepts, and the user's functions that take the place of those modules."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Sequence
 from difflib import get_close_matches
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.definitions import MULTI_VECTORIZERS
 from weaviate._core.tokenization import TOKENIZERS
 from weaviate.local.exchange import Refusal
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
 
 # https://github.com/weaviate/weaviate/tree/v1.41.3/modules, with former names. Only local mode has "local".
 PROVIDERS = {

@@ -1,23 +1,16 @@
 """Maps methods and paths of the REST API to their handlers."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 from urllib.parse import unquote
 
 from weaviate.local import backups, batch, knn, meta
-from weaviate.local.exchange import Refusal, ServerError, lacking, router
+from weaviate.local.exchange import LocalRequest, LocalResponse, Refusal, ServerError, lacking, router
 from weaviate.local.graphql import query_handlers
 from weaviate.local.objects import object_handlers
 from weaviate.local.schema import schema_handlers
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from weaviate.local.exchange import LocalRequest, LocalResponse
-    from weaviate.local.server_settings import ServerState
+from weaviate.local.server_settings import ServerState
 
 
 @dataclass(frozen=True, slots=True)

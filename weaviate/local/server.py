@@ -1,41 +1,27 @@
 """The local server: finds the handler of a request and calls it. `LocalTransport` connects a client to it."""
 
-from __future__ import annotations
-
 import logging
 import os
 import pickle
 import time
 import weakref
+from collections.abc import Callable, Generator
 from contextlib import contextmanager
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import parse_qsl
 
 import orjson
 
 from weaviate.connect.server_apis import LOCAL_TIME_HEADER
-from weaviate.connect.transport import Response
+from weaviate.connect.transport import Deadline, Request, Response
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.bodies import body_shape, decode
-from weaviate.local.exchange import (
-    LocalRequest,
-    LocalResponse,
-    Refusal,
-    ServerError,
-    depth_refused,
-    invalid,
-    router,
-)
+from weaviate.local.exchange import LocalRequest, LocalResponse, Refusal, ServerError, depth_refused, invalid, router
 from weaviate.local.modules import ModuleFunction
 from weaviate.local.server_settings import ServerState, Settings
 from weaviate.local.storage.store import Store
 from weaviate.warnings import ProductionWarning, warn_caller
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Generator
-
-    from weaviate.connect.transport import Deadline, Request
 
 PROBES = ("/v1/.well-known/live", "/v1/.well-known/ready")
 WITHOUT_KEY = ("/", "/.well-known/openid-configuration")

@@ -1,21 +1,16 @@
 """The local server's settings, which may come from the environment, and the state that its handlers get."""
 
-from __future__ import annotations
-
 import socket
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import seconds_of
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from weaviate.local.modules import ModuleFunction
-    from weaviate.local.storage.store import Store
-    from weaviate.local.vectorizer import Vectorizer
+from weaviate.local.modules import ModuleFunction
+from weaviate.local.storage.store import Store
+from weaviate.local.vectorizer import Vectorizer
 
 VARIABLES = """\
 environment variables:

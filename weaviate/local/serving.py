@@ -1,18 +1,18 @@
 """Local mode behind an HTTP port and a gRPC port, for weaviate-client 4 and for other processes."""
 
-from __future__ import annotations
-
 import ipaddress
+import os
+from collections.abc import Callable, Generator, Iterable, Mapping
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass, replace
 from functools import partial
 from importlib import import_module
 from importlib.util import find_spec
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import orjson
 
-from weaviate.connect.transport import Response
+from weaviate.connect.transport import Request, Response
 from weaviate.local.allowed_hosts import AllowedHosts
 from weaviate.local.http_server import HttpServer
 from weaviate.local.modules import echo_generator, word_reranker
@@ -20,12 +20,6 @@ from weaviate.local.server import Server
 from weaviate.local.server_settings import Settings
 from weaviate.local.vectorizer import StandInVectorizer
 from weaviate.version import KEEP_BOTH
-
-if TYPE_CHECKING:
-    import os
-    from collections.abc import Callable, Generator, Iterable, Mapping
-
-    from weaviate.connect.transport import Request
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,14 +1,14 @@
 """Vectorization in local mode: the user's function takes the place of a server's text2vec module."""
 
-from __future__ import annotations
-
 import math
 import re
+from array import array
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from hashlib import blake2b
 from itertools import islice
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import FLOAT32_MAX
 from weaviate._core.definitions import data_type_of
@@ -16,16 +16,10 @@ from weaviate._core.tokenization import lower_case
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import json_text, mapping, value_text
 from weaviate.local.modules import MODULE, ModuleFunction
+from weaviate.local.storage.collection import Collection
 from weaviate.local.storage.columns import MultiVector, float32s, unit
+from weaviate.local.storage.partition import Partition, StoredObject
 from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from array import array
-    from collections.abc import Callable, Iterator, Mapping, Sequence
-
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.partition import Partition, StoredObject
-
 
 WORD = re.compile(r"\w+")
 

@@ -1,10 +1,8 @@
 """Describe a new or shorter time to live in a plan: its duration, and how many stored objects expire at once."""
 
-from __future__ import annotations
-
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
-from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import count_text, release_numbers
 from weaviate._core.definitions import has_any_index, has_tenants, properties_by_name, section
@@ -13,21 +11,15 @@ from weaviate._core.time_to_live import TimeToLive
 from weaviate._query.conditions import combined
 from weaviate._query.stages import QueryApi
 from weaviate._server import schema_calls
-from weaviate._server.catalog import read_meta
+from weaviate._server.catalog import Inventory, read_meta
+from weaviate.connect.connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.migration.class_comparison import compare_class
-from weaviate.migration.migration_plan import LOG
+from weaviate.migration.migration_plan import LOG, ClassPlan
 from weaviate.migration.role_checks import read_permissions
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from weaviate._server.catalog import Inventory
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.migration.migration_plan import ClassPlan
-    from weaviate.migration.wanted_schema import WantedClass
-    from weaviate.types import JsonObject
+from weaviate.migration.wanted_schema import WantedClass
+from weaviate.types import JsonObject
 
 _LONGEST = timedelta(days=200 * 365)
 """The longest duration for which objects are counted. Servers compare dates wrongly before 1678 and after 2261."""

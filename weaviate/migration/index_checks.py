@@ -9,23 +9,22 @@ The copy is private, so it gets patches. A refilled class is in use, so it gets 
 
 from __future__ import annotations
 
+from collections.abc import Collection, Mapping
 from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import reference_targets
+from weaviate._core.objects import ObjectContent
 from weaviate._gaps.index_gaps import CHECK_ERRORS, checks_indexes, log_gaps, repair_call
 from weaviate._gaps.index_nudges import harm_of_nudge, nudged
 from weaviate._gaps.index_repair import IndexRepair
 from weaviate._server.patience import may_be_restart
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import MigrationError, WeaviateBaseError, WeaviateConnectionError
+from weaviate.migration.object_transfer import ObjectTransfer
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
-
-    from weaviate._core.objects import ObjectContent
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
     from weaviate.migration.object_access import ObjectAccess
-    from weaviate.migration.object_transfer import ObjectTransfer
 
 
 class IndexChecks:

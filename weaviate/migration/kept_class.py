@@ -5,24 +5,15 @@ So a write can reach the old class long after the alias has moved. A writable cl
 write, and the new class would lack it. No request shows whether a write is in flight, so every such run waits.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Mapping
 
 from weaviate._core.definitions import vectorizers
 from weaviate._server import schema_calls
-from weaviate._server.catalog import resolve
-from weaviate.connect.flow import Pause
-from weaviate.migration.checkpoints import SERVER_ERRORS
+from weaviate._server.catalog import Inventory, resolve
+from weaviate.connect.flow import Flow, Pause
+from weaviate.migration.checkpoints import SERVER_ERRORS, Checkpoint, CopyOrder
 from weaviate.migration.migration_plan import LOG
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from weaviate._server.catalog import Inventory
-    from weaviate.connect.flow import Flow
-    from weaviate.migration.checkpoints import Checkpoint, CopyOrder
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _VALIDATION_SECONDS = 5
 """The time that a server gets to validate a large batch, which includes a lookup for each cross-reference."""

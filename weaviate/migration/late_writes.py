@@ -1,24 +1,17 @@
 """Writes that come too late: those of a run that was taken over, and those that got no response and may still land."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Iterable
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from weaviate.connect.flow import Concurrent, Send, Together, intercept
+from weaviate.connect.flow import Concurrent, Flow, FlowStep, Send, Steps, Together, intercept
 from weaviate.connect.operations import Operation
 from weaviate.connect.repeatable import may_be_timeout
+from weaviate.connect.retry import Outcome
 from weaviate.connect.startup import READY
-from weaviate.connect.transport import QUERY_PATHS
+from weaviate.connect.transport import QUERY_PATHS, Request, Response
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 from weaviate.migration.checkpoints import SERVER_ERRORS
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-
-    from weaviate.connect.flow import Flow, FlowStep, Steps
-    from weaviate.connect.retry import Outcome
-    from weaviate.connect.transport import Request, Response
 
 
 def while_owner[T](flow: Flow[T], check_owner: Callable[[], Flow[None]]) -> Flow[T]:

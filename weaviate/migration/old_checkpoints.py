@@ -4,24 +4,17 @@ Version 0.3.0 wrote format 1, which has no `source_definition`, and its copies h
 identity of the successor only for a refill, and only as shard names.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import has_tenants
 from weaviate._server import empty_rq, schema_calls
-from weaviate._server.catalog import read_inventory
-from weaviate.migration.checkpoints import FILLED_AT, FORMAT, INFERRED, is_source_in_use
+from weaviate._server.catalog import Inventory, read_inventory
+from weaviate.connect.flow import Flow
+from weaviate.migration.checkpoints import FILLED_AT, FORMAT, INFERRED, Checkpoint, CheckpointKeeper, is_source_in_use
 from weaviate.migration.class_comparison import mismatches
 from weaviate.migration.gate import delete_if_half_created
 from weaviate.migration.object_access import ObjectAccess
 from weaviate.migration.object_transfer import ObjectTransfer
-
-if TYPE_CHECKING:
-    from weaviate._server.catalog import Inventory
-    from weaviate.connect.flow import Flow
-    from weaviate.migration.checkpoints import Checkpoint, CheckpointKeeper
 
 _BATCH_MILLISECONDS = 1_000
 """The largest difference between the creation times of two objects that may have been written in the same batch."""

@@ -1,18 +1,11 @@
 """The new names of properties and vectors: check the user's renames, suggest missing ones, and pair up vectors."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Iterator
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import UNNAMED, properties_by_name, vector_title
-from weaviate.migration.wanted_schema import has_path, vector_path, vector_paths
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from weaviate.migration.wanted_schema import WantedClass
-    from weaviate.types import JsonObject
+from weaviate.migration.wanted_schema import WantedClass, has_path, vector_path, vector_paths
+from weaviate.types import JsonObject
 
 
 def wrong_renames(wanted: WantedClass, stored: JsonObject) -> Iterator[str]:

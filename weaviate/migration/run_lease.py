@@ -7,37 +7,23 @@ A lease only keeps runs out of each other's way. A run that has stalled can lose
 owns the checkpoint.
 """
 
-from __future__ import annotations
-
 import threading
+from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial
-from typing import TYPE_CHECKING
 from uuid import uuid4
 
 from weaviate._core.marks import CHECKPOINT_UUID, checkpoint_class
 from weaviate._server import schema_calls
-from weaviate._server.catalog import read_inventory
+from weaviate._server.catalog import Inventory, read_inventory
 from weaviate._server.objects import get_object
-from weaviate.connect.flow import Blocking, Detached, Pause
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Blocking, Detached, Flow, Pause, Steps
 from weaviate.connect.retry import RetryPolicy
 from weaviate.exceptions import WeaviateBaseError
-from weaviate.migration.checkpoints import (
-    create_record,
-    has_checkpoint_class,
-    read_record,
-    write_record,
-)
+from weaviate.migration.checkpoints import create_record, has_checkpoint_class, read_record, write_record
 from weaviate.migration.migration_plan import LOG
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate._server.catalog import Inventory
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow, Steps
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject
 
 # The three constants below are a stored format.
 _HEARTBEAT_UUID = "00000000-0000-4000-8000-000000000002"

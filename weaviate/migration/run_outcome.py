@@ -2,21 +2,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from weaviate._core.time_to_live import TimeToLive
-from weaviate._server.catalog import read_inventory
+from weaviate._server.catalog import Inventory, read_inventory
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.migration.class_comparison import compare_class
+from weaviate.migration.migration_plan import ClassPlan
 from weaviate.migration.wanted_schema import WantedClass
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from weaviate._server.catalog import Inventory
-    from weaviate.connect.flow import Flow
     from weaviate.migration.class_replacement import ClassReplacement
-    from weaviate.migration.migration_plan import ClassPlan
 
 
 class RunOutcome:

@@ -1,12 +1,11 @@
 """Convert objects for a changed class. A value is converted only if that loses nothing."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import CANONICAL_UUID, PRIMITIVE_TYPES, beacon_of, target_of
 from weaviate._core.definitions import (
@@ -18,12 +17,7 @@ from weaviate._core.definitions import (
     vector_title,
 )
 from weaviate._core.objects import ObjectContent, stored_date, writable_vectors
-from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Mapping
-
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list
 
 _LARGEST_INT = 2**53
 """The limit for converting a value to `int`. The server stores numbers as floats, and rounds larger integers."""

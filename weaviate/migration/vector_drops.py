@@ -5,9 +5,7 @@ Only when all shards are done does the vector leave the class, so that its name 
 https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/schema/property.go#L254-L333
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Collection
 
 from weaviate._core.definitions import (
     dropped_vectors,
@@ -19,17 +17,11 @@ from weaviate._core.definitions import (
     without_dropped_vectors,
 )
 from weaviate._server import empty_rq, schema_calls
-from weaviate.connect.flow import Pause
+from weaviate.connect.flow import Flow, Pause
 from weaviate.migration import gate
-from weaviate.migration.migration_plan import LOG
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection
-
-    from weaviate.connect.flow import Flow
-    from weaviate.migration.migration_plan import ApplyOptions
-    from weaviate.migration.wanted_schema import WantedClass
-    from weaviate.types import JsonObject
+from weaviate.migration.migration_plan import LOG, ApplyOptions
+from weaviate.migration.wanted_schema import WantedClass
+from weaviate.types import JsonObject
 
 _FIRST_VERSION = (1, 40)
 """Weaviate 1.39 has the endpoint only as an experiment, which is off by default."""

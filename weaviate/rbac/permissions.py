@@ -1,20 +1,14 @@
 """The permissions of a role, and their form in the REST API."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass, fields
-from typing import TYPE_CHECKING, Any, Literal, TypeAlias
+from types import EllipsisType
+from typing import Any, Literal, TypeAlias
 
 from weaviate._core.arguments import check_type, class_name_of, type_name
 from weaviate.connect.operations import require_server
-from weaviate.types import is_text
-
-if TYPE_CHECKING:
-    from types import EllipsisType
-
-    from weaviate.types import ClassName, JsonObject
+from weaviate.types import ClassName, JsonObject, is_text
 
 _KEYS = {
     "aliases": {"collection": "class_name", "alias": "alias"},

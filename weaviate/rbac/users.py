@@ -1,23 +1,17 @@
 """`client.users`: database users with their API keys, and the roles of users and OIDC groups."""
 
-from __future__ import annotations
-
+from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, TypeVar
+from datetime import datetime
+from typing import TypeVar
 
 from weaviate._core.arguments import check_type
 from weaviate.connect import operations
+from weaviate.connect.connection import Connection
+from weaviate.connect.flow import Flow
 from weaviate.connect.operations import expect, moment_of, require_server, typed_or_none, typed_result
 from weaviate.rbac.roles import Role, read_role
-from weaviate.types import is_text, resource
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-    from datetime import datetime
-
-    from weaviate.connect.connection import Connection
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_text, resource
 
 T = TypeVar("T")
 

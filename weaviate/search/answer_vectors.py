@@ -5,17 +5,15 @@ Vectors stay packed as bytes while the rows are read, because converting many ve
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.objects import as_array
 from weaviate.connect.floats import read_all_floats
-from weaviate.types import is_list, is_object
+from weaviate.types import JsonObject, is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
     from weaviate.search.fields import SelectedField
-    from weaviate.types import JsonObject
 
 type KeyPath = tuple[str, ...]
 

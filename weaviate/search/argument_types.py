@@ -4,19 +4,14 @@ Without this check, a gRPC message would silently truncate a number or treat a v
 enum values are checked later, by `Content`.
 """
 
-from __future__ import annotations
-
+from collections.abc import Callable, Mapping
 from functools import cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate.exceptions import QueryTypeError
 from weaviate.gql.argument_checker import default_checker
+from weaviate.search.fields import SelectedField
 from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from weaviate.search.fields import SelectedField
 
 type _Check = Callable[[Any, str], None]
 

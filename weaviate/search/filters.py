@@ -3,20 +3,18 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.uuids import uuid_spellings
 from weaviate.exceptions import QueryTypeError, QueryValueError
-from weaviate.types import is_list
+from weaviate.types import JsonObject, is_list
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
     from weaviate.connect.protobuf import messages
     from weaviate.search.fields import Content
-    from weaviate.types import JsonObject
 
 _OPERATORS: dict[str, messages.FiltersOperator] = {
     "And": "OPERATOR_AND",

@@ -4,27 +4,29 @@ There are two kinds: calls that the server rejected, and unknown class or field 
 may return no value instead of an error.
 """
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING, Any, cast
+from collections.abc import Iterator, Sequence
+from typing import Any, cast
 
-from graphql import GraphQLError, get_location, get_named_type, is_object_type, is_union_type, validate
+from graphql import (
+    DocumentNode,
+    GraphQLError,
+    GraphQLSchema,
+    GraphQLUnionType,
+    Node,
+    get_location,
+    get_named_type,
+    is_object_type,
+    is_union_type,
+    validate,
+)
 from graphql.language import FieldNode, OperationDefinitionNode
 from graphql.validation import FieldsOnCorrectTypeRule, KnownTypeNamesRule, PossibleFragmentSpreadsRule, ScalarLeafsRule
 
 from weaviate.gql.document import parse_document, print_node, selections
 from weaviate.gql.selection import ALL_PROPERTIES
-from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from graphql import GraphQLSchema, GraphQLUnionType
-    from graphql.language import DocumentNode, Node
-
-    from weaviate.search.fields import SelectedField, Selection
-    from weaviate.types import JsonObject
+from weaviate.search.fields import SelectedField, Selection
+from weaviate.types import JsonObject, is_list, is_object
 
 _PREFIXES = ("aggregate: ", "parse params: ", "extract filters: ")
 _UNKNOWN_IN_FILTER = "no such prop with name"

@@ -1,25 +1,17 @@
 """Answer GraphQL introspection queries from the server's class definitions, without using its GraphQL API."""
 
-from __future__ import annotations
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any
 
-from typing import TYPE_CHECKING, Any
-
-from graphql import execute_sync, validate  # pyright: ignore[reportUnknownVariableType]
+from graphql import DocumentNode, GraphQLError, GraphQLSchema, execute_sync, validate  # pyright: ignore[reportUnknownVariableType]
 from graphql.language import REMOVE, FieldNode, Visitor, visit
 
+from weaviate.connect.flow import Flow
 from weaviate.gql.document import fields_of
 from weaviate.gql.validation import read_server_classes
 from weaviate.search.graphql_errors import name_errors
 from weaviate.search.translation import answer_document
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
-
-    from graphql import GraphQLError, GraphQLSchema
-    from graphql.language import DocumentNode
-
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _FIELDS = frozenset({"__schema", "__type"})
 _FIELDS_PER_PART = 50

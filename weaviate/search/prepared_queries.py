@@ -9,41 +9,30 @@ handles all other queries, and produces all error messages. It also handles quer
 `Client(api=...)`, so all clients can share the same templates.
 """
 
-from __future__ import annotations
-
+from collections.abc import Callable
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
-from graphql import GraphQLError, parse
+from graphql import DocumentNode, GraphQLError, parse
 from graphql.language import FieldNode, OperationDefinitionNode, OperationType
 
-from weaviate.connect.flow import intercept
+from weaviate.connect.flow import Flow, FlowStep, intercept
 from weaviate.connect.message_api import RefusedCall, ReplyTooLargeError
 from weaviate.connect.message_tables import INSTALLED
+from weaviate.connect.transport import Response
 from weaviate.exceptions import QueryValueError, WeaviateQueryError
 from weaviate.gql.document import print_node
-from weaviate.search.answer_vectors import convert_vectors, vector_paths
+from weaviate.search.answer_vectors import KeyPath, convert_vectors, vector_paths
 from weaviate.search.argument_types import check_arguments
-from weaviate.search.fields import entries, translated
+from weaviate.search.fields import SelectedField, Selection, entries, translated
 from weaviate.search.filters import filter_message
 from weaviate.search.graphql_errors import fields_without_values
+from weaviate.search.known_names import KnownNames
 from weaviate.search.new_fields import completed
 from weaviate.search.search_messages import SEARCHES, has_multi_vector
 from weaviate.search.thresholds import asks_for_all
 from weaviate.search.translation import Translation, check_names
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from graphql.language import DocumentNode
-
-    from weaviate.connect.flow import Flow, FlowStep
-    from weaviate.connect.transport import Response
-    from weaviate.search.answer_vectors import KeyPath
-    from weaviate.search.fields import SelectedField, Selection
-    from weaviate.search.known_names import KnownNames
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _MAX_TEMPLATES = 256
 _MAX_SHAPE_LENGTH = 4000

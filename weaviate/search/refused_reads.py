@@ -6,21 +6,20 @@ fallback for lists.
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from weaviate._server.catalog import ClassNotLoadedError
 from weaviate._server.error_texts import RACES, is_forbidden
 from weaviate.connect.floats import read_floats
+from weaviate.connect.flow import Flow
 from weaviate.connect.message_api import RefusedCall
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
     from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
-    from weaviate.types import JsonObject
 
 
 def unless_refused[T](flow: Flow[T], refusal: UnexpectedStatusCodeException) -> Flow[T]:

@@ -3,14 +3,10 @@
 To return all objects within a threshold, the client repeats the search with growing limits, in GraphQL and in gRPC.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
 from weaviate.types import is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
 
 DEFAULT_LIMIT = 100
 """The limit that GraphQL applies to a query without `limit`, `offset` and `autocut`."""

@@ -1,14 +1,17 @@
 """Translate GraphQL documents to gRPC messages, and their replies to the response that `/v1/graphql` would give."""
 
-from __future__ import annotations
-
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from graphql import DocumentNode
 
 from weaviate._core.arguments import DEFAULT_VECTOR, target_of
 from weaviate._core.definitions import UNNAMED, section
 from weaviate._core.objects import vectors_of
+from weaviate._core.server_faults import Release
 from weaviate._server.objects import get_object
+from weaviate.connect.flow import Flow
 from weaviate.connect.message_api import RefusedCall
 from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.exceptions import (
@@ -23,23 +26,12 @@ from weaviate.gql.ranking_arguments import MESSAGE_ARGUMENTS
 from weaviate.search.aggregate_queries import AggregateTranslation
 from weaviate.search.answer_vectors import convert_vectors, vector_paths
 from weaviate.search.argument_types import check_query
-from weaviate.search.fields import selected_fields
+from weaviate.search.fields import SelectedField, Selection, selected_fields
 from weaviate.search.graphql_errors import error_of, fields_without_values
+from weaviate.search.known_names import KnownNames
 from weaviate.search.new_fields import NewFieldError
 from weaviate.search.object_queries import GetTranslation
-from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from graphql.language import DocumentNode
-
-    from weaviate._core.server_faults import Release
-    from weaviate.connect.flow import Flow
-    from weaviate.search.fields import SelectedField, Selection
-    from weaviate.search.known_names import KnownNames
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject, is_list
 
 type _Query = AggregateTranslation | GetTranslation | QueryValueError
 _ROOTS = frozenset({"Aggregate", "Get"})

@@ -1,7 +1,5 @@
 """`--api`: the generated package from which a stub takes the types of queries."""
 
-from __future__ import annotations
-
 import re
 import sys
 from pathlib import Path

@@ -1,13 +1,8 @@
 """A schema as a Mermaid diagram: classes with their properties, and arrows for references and nested objects."""
 
-from __future__ import annotations
+from collections.abc import Iterator, Sequence
 
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from weaviate_codegen.classes.schema import Class, Property
+from weaviate_codegen.classes.schema import Class, Property
 
 
 def diagram(classes: Sequence[Class]) -> str:

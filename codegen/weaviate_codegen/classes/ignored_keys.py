@@ -1,9 +1,8 @@
 """Finds the parts of a schema that have no effect: settings that the server ignores, and repeated definitions."""
 
-from __future__ import annotations
-
+from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.unknown_keys import unknown_keys
 from weaviate_codegen.classes.schema import stored_class_name
@@ -11,9 +10,6 @@ from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.installed import newest_snapshot
 from weaviate_codegen.rest.dict_types import setting_keys
 from weaviate_codegen.source import read_json
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
 
 
 def ignored_keys(schema: Mapping[str, Any]) -> Iterator[str]:

@@ -4,16 +4,11 @@ pyright builds one code flow graph for a module and the bodies of all its classe
 infers no types there, so programs that import the module lose their checks.
 """
 
-from __future__ import annotations
-
 import ast
 import math
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from weaviate_codegen.output import parse_module, read_source
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 _MAX_FLOW_NODES = 30_720
 """pyright 1.1.414 has a `maxCodeComplexity` of 768, and its binder adds 0.025 for each node."""

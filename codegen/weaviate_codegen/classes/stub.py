@@ -1,26 +1,20 @@
 """`--client`: the stub file that type checkers read in place of the module. It also declares `TypedClient`."""
 
-from __future__ import annotations
-
 import hashlib
 import re
+from collections.abc import Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from weaviate_codegen.classes.api_package import api_import, api_of, check_api, rest_types
 from weaviate_codegen.classes.module import CLIENTS, class_sources, is_strict, module, read_module
 from weaviate_codegen.classes.module_check import differences
+from weaviate_codegen.classes.schema import Class
 from weaviate_codegen.classes.stub_client import client_sections
 from weaviate_codegen.classes.stub_dicts import Dicts
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import header, replace_file
 from weaviate_codegen.wrapping import wrap
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from pathlib import Path
-
-    from weaviate_codegen.classes.schema import Class
 
 _TOP = '''\
 # The types of a schema take less than those that they override, on purpose.

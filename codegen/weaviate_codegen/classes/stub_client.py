@@ -1,21 +1,13 @@
 """The part of a stub that joins the schema to the client of the package."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Sequence
 
 from weaviate_codegen.classes.class_settings import stored_name
 from weaviate_codegen.classes.module import literal
-from weaviate_codegen.classes.schema import is_plain
-from weaviate_codegen.classes.stub_dicts import kind_of
+from weaviate_codegen.classes.schema import Class, is_plain
+from weaviate_codegen.classes.stub_dicts import Dicts, kind_of
 from weaviate_codegen.classes.stub_tables import Tables
 from weaviate_codegen.client_docstrings import client_docstring
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from weaviate_codegen.classes.schema import Class
-    from weaviate_codegen.classes.stub_dicts import Dicts
 
 _DEFINITIONS = ("ClassDefinition", "PropertyDefinition", "SchemaDefinition")
 _READS = ("Objects[None]", "Objects[tables.WithPages]", "Iterations", "Exports")

@@ -1,18 +1,12 @@
 """The part of the stub that describes the dicts of each class: filters, rows and the data of writes."""
 
-from __future__ import annotations
-
 import json
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from weaviate_codegen.classes.class_settings import stored_name
 from weaviate_codegen.classes.module import literal
-from weaviate_codegen.classes.schema import is_plain, unused_name
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping, Sequence
-
-    from weaviate_codegen.classes.schema import Class, Property
+from weaviate_codegen.classes.schema import Class, Property, is_plain, unused_name
 
 
 class _DataType(NamedTuple):

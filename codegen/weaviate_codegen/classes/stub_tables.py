@@ -1,18 +1,12 @@
 """The part of a stub that checks calls with a class name in a string. `_typing/tables.pyi` explains the tables."""
 
-from __future__ import annotations
-
 import re
 import textwrap
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator, Sequence
 
 from weaviate_codegen.classes.module import literal
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from weaviate_codegen.classes.schema import Class
-    from weaviate_codegen.classes.stub_dicts import Dicts
+from weaviate_codegen.classes.schema import Class
+from weaviate_codegen.classes.stub_dicts import Dicts
 
 _OPTIONS = "**options: _Any_"
 _REST = f"*args: _Any_, {_OPTIONS}"

@@ -7,17 +7,16 @@ from __future__ import annotations
 
 import json
 import re
+from collections.abc import Iterable, Iterator, Mapping
 from keyword import iskeyword
 from typing import TYPE_CHECKING
 
+from weaviate_codegen.graphql.naming import Named, Naming
 from weaviate_codegen.graphql.types_module import BUILT_IN, python_type
 from weaviate_codegen.output import base_for_keywords
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
-
     from weaviate_codegen.graphql.document import Tree
-    from weaviate_codegen.graphql.naming import Named, Naming
 
 _TOP = '''"""The arguments and results of queries for `TypedClient`. `_Name` stands for the names that a class has."""
 

@@ -3,13 +3,13 @@
 This module builds them from introspections, stores them as JSON, and merges those of several versions.
 """
 
-from __future__ import annotations
-
 import json
 import re
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import accumulate, groupby
-from typing import TYPE_CHECKING, Any, cast
+from pathlib import Path
+from typing import Any, cast
 
 from graphql import get_introspection_query
 
@@ -33,10 +33,6 @@ from weaviate_codegen.graphql.introspection import (
 from weaviate_codegen.graphql.naming import is_unknown_scalar
 from weaviate_codegen.installed import version_numbers
 from weaviate_codegen.source import Access, endpoint, fetch_json, post_json, read_json
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
-    from pathlib import Path
 
 _ENUM = re.compile(r"<(.*)>")
 _ROOTS_OF_ARGUMENTS = frozenset({"Aggregate", "Explore", "Get"})

@@ -3,20 +3,13 @@
 Two snapshots only show that something changed between them. `ARRIVALS` records the version of each change.
 """
 
-from __future__ import annotations
-
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from weaviate_codegen.graphql.document import Document, enum_values, with_values
-from weaviate_codegen.graphql.introspection import parent
+from weaviate_codegen.graphql.introspection import Facts, parent
 from weaviate_codegen.installed import version_numbers
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate_codegen.graphql.introspection import Facts
 
 
 @dataclass(frozen=True, slots=True)

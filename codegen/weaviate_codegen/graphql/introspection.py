@@ -9,18 +9,14 @@ The server's names of these types are kept by path too, with placeholders for wh
 class, and the kind of a property or "{vector}" for their names, as in "Aggregate{class}{text}Obj".
 """
 
-from __future__ import annotations
-
 import re
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.omissions import omit
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
 
 Json = dict[str, Any]
 Facts = dict[str, str]

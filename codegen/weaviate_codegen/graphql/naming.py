@@ -8,6 +8,7 @@ and the others a prefix: AggregateNearVector, HybridNearText.
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from itertools import count
 from typing import TYPE_CHECKING
@@ -16,8 +17,6 @@ from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.graphql.introspection import JSON, parent, steps, untyped
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
     from weaviate_codegen.graphql.document import Tree
 
 _JOBS = {

@@ -1,22 +1,14 @@
 """The package of query types: `arguments.pyi`, `features.py`, `tables.py` and `types.py`."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from pathlib import Path
 
 from weaviate_codegen.graphql.arguments_stub import arguments_stub
-from weaviate_codegen.graphql.document import Tree, merge
+from weaviate_codegen.graphql.document import Document, Tree, merge
 from weaviate_codegen.graphql.introspection import BY_PROPERTY, PROPERTY_KINDS, parent, steps
 from weaviate_codegen.graphql.naming import Naming
 from weaviate_codegen.graphql.types_module import types_module
-from weaviate_codegen.output import braces, constant, header, strings, table
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from pathlib import Path
-
-    from weaviate_codegen.graphql.document import Document
-    from weaviate_codegen.output import Files
+from weaviate_codegen.output import Files, braces, constant, header, strings, table
 
 _INIT = '''"""The arguments and results of Weaviate's GraphQL queries.
 

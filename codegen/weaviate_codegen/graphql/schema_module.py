@@ -3,14 +3,13 @@
 The client makes GraphQL schemas from them, for local mode, validation, and introspection where GraphQL is off.
 """
 
-from __future__ import annotations
-
 import json
 import re
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from weaviate_codegen.graphql.document import enum_values
+from weaviate_codegen.graphql.document import Document, enum_values
 from weaviate_codegen.graphql.history import ARRIVALS, document_at
 from weaviate_codegen.graphql.introspection import (
     ANY_NAME,
@@ -26,11 +25,6 @@ from weaviate_codegen.graphql.introspection import (
 from weaviate_codegen.graphql.naming import NAMED_TYPE, scalar_name
 from weaviate_codegen.installed import version_numbers
 from weaviate_codegen.output import braces, constant, header
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from weaviate_codegen.graphql.document import Document
 
 _TOP = '''"""The GraphQL types of all server versions, under the server's own names.
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from keyword import iskeyword
 from typing import TYPE_CHECKING
@@ -10,14 +11,10 @@ from openapi_python_client.parser.properties import LiteralEnumProperty, ModelPr
 from openapi_python_client.parser.properties.list_property import ListProperty
 
 from weaviate_codegen.rest.names import pascal_case
-from weaviate_codegen.rest.view import documentation_of, name_of, properties_of, type_of
+from weaviate_codegen.rest.view import OperationView, documentation_of, name_of, properties_of, type_of
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
     from openapi_python_client.parser.properties.protocol import PropertyProtocol
-
-    from weaviate_codegen.rest.view import OperationView
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,6 +10,7 @@ import io
 import re
 import tempfile
 from collections import Counter
+from collections.abc import Callable, Mapping
 from contextlib import redirect_stdout
 from dataclasses import dataclass
 from functools import partial
@@ -22,7 +23,7 @@ from weaviate.version import install_command
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.installed import newest_snapshot
 from weaviate_codegen.output import Files, format_folder, header, read_tree
-from weaviate_codegen.rest.names import name_operations, pascal_case
+from weaviate_codegen.rest.names import OperationName, name_operations, pascal_case
 from weaviate_codegen.rest.openapi import load, operations, resolve, schemas
 from weaviate_codegen.rest.plain_json import plain_json_modules
 from weaviate_codegen.rest.pruning import pruned
@@ -30,14 +31,11 @@ from weaviate_codegen.rest.summaries import summary
 from weaviate_codegen.rest.swagger import LIMITS
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
     from openapi_python_client import Project
     from openapi_python_client.config import Config
     from openapi_python_client.parser import GeneratorData
     from openapi_python_client.parser.errors import GeneratorError
 
-    from weaviate_codegen.rest.names import OperationName
     from weaviate_codegen.rest.view import OperationView
 
 Json = dict[str, Any]

@@ -1,19 +1,15 @@
 """Names of operations in the REST package."""
 
-from __future__ import annotations
-
 import builtins
 import keyword
 import re
 from collections import Counter
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.rest.openapi import operations
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
 
 _WORD = re.compile(r"[A-Z]{2,}s(?![a-z])|[A-Z]+(?![a-z])[0-9]*|[A-Z]?[a-z][a-z0-9]*|[0-9]+")
 """Matches one word of a name. Trailing digits and a plural "s" are part of the word: BM25, text2vec, UUIDs."""

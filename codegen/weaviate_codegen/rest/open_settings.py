@@ -4,8 +4,6 @@ They follow https://github.com/weaviate/weaviate/tree/v1.41.3/entities/vectorind
 each module.
 """
 
-from __future__ import annotations
-
 from copy import deepcopy
 from typing import Any
 

@@ -3,20 +3,16 @@
 The same API always gives the same bytes.
 """
 
-from __future__ import annotations
-
 import json
 import re
-from typing import TYPE_CHECKING, Any, cast
+from collections.abc import Iterator, Mapping
+from typing import Any, cast
 
 from weaviate_codegen import omissions
 from weaviate_codegen.errors import CodegenError, pointer
 from weaviate_codegen.rest import patches
 from weaviate_codegen.rest.swagger import METHODS, convert, ignore_rule, name_at
 from weaviate_codegen.source import Access, endpoint, fetch_json, is_url, read_json
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
 
 Json = dict[str, Any]
 

@@ -3,15 +3,11 @@
 If a correction no longer fits the document, the run stops: remove the correction or change it.
 """
 
-from __future__ import annotations
-
+from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate_codegen.errors import CodegenError, pointer
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
 
 Json = dict[str, Any]
 

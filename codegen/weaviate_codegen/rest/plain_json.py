@@ -1,17 +1,11 @@
 """Modules for code that handles the JSON of the REST API as dicts: types of class definitions, and shapes of bodies."""
 
-from __future__ import annotations
-
 import json
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
-from weaviate_codegen.output import braces, constant, header
+from weaviate_codegen.output import Files, braces, constant, header
 from weaviate_codegen.rest.dict_types import dict_type_modules, type_name
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from weaviate_codegen.output import Files
 
 Json = dict[str, Any]
 

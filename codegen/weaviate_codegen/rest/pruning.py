@@ -4,19 +4,15 @@ openapi-python-client rejects many things, often without saying where, and two p
 here predicts its rules: the parts are put in an order, and a bisection finds the first one with which a trial fails.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Literal, cast
+from typing import Any, Literal, cast
 
 from weaviate_codegen.errors import CodegenError, pointer
 from weaviate_codegen.omissions import omit
 from weaviate_codegen.rest.openapi import contents, operations
 from weaviate_codegen.rest.swagger import name_at
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator, Mapping
 
 Json = dict[str, Any]
 

@@ -7,11 +7,10 @@ that a server and its snapshot generate the same code. Any other operation gets 
 from __future__ import annotations
 
 import textwrap
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from weaviate_codegen.rest.names import OperationName
 
 

@@ -3,17 +3,13 @@
 A part that can't be converted is reported to `omissions`. Its JSON pointer is `at` in these functions.
 """
 
-from __future__ import annotations
-
 import re
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from weaviate_codegen.errors import CodegenError, pointer
 from weaviate_codegen.omissions import omit
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 
 Json = dict[str, Any]
 

@@ -1,21 +1,13 @@
 """The clauses of queries as one type checker sees them, from the table of clauses and the real methods."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Iterator
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from weaviate_codegen.errors import CodegenError
-from weaviate_codegen.stubs.clause_table import CLAUSES, EXEMPT, SEARCHES
-from weaviate_codegen.stubs.signatures import Checker, Parameter, overloads
+from weaviate_codegen.stubs.clause_table import CLAUSES, EXEMPT, SEARCHES, Clause, Form
+from weaviate_codegen.stubs.signatures import Checker, Parameter, Signature, Sources, overloads
 from weaviate_codegen.wrapping import wrap
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from weaviate_codegen.stubs.clause_table import Clause, Form
-    from weaviate_codegen.stubs.signatures import Signature, Sources
 
 VARIABLES = """\
 _Self = TypeVar("_Self")

@@ -1,18 +1,10 @@
 """`TypedClient` of a `--strict` module without a stub. Its resources are the real ones, with type arguments."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from weaviate_codegen.client_docstrings import client_docstring
 from weaviate_codegen.stubs.resources import RESOURCES
-from weaviate_codegen.stubs.signatures import Checker, overloads
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from weaviate_codegen.stubs.signatures import Signature, Sources
-
+from weaviate_codegen.stubs.signatures import Checker, Signature, Sources, overloads
 
 _PREFIXES = ("", "Async")
 _IN_REAL_ORDER = {"DataObject.export", "DataObject.iterate", "DataObject.replace", "DataObject.update"}

@@ -3,19 +3,12 @@
 They know no single class. `_typing/tables.pyi` explains what checks a class name in a string.
 """
 
-from __future__ import annotations
-
 import re
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
-from weaviate_codegen.stubs.signatures import Checker
+from weaviate_codegen.stubs.signatures import Checker, Signature
 from weaviate_codegen.stubs.tenant_checks import needs_tenant
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
-
-    from weaviate_codegen.stubs.signatures import Signature
 
 _TENANCIES = ("WithoutTenants", "queries.Ready"), ("WithTenants", "_State")
 

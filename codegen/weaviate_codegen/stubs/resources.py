@@ -3,21 +3,15 @@
 `_typing/tables.pyi` explains how a method joins its signature, the check for a tenant, and a table of the user's stub.
 """
 
-from __future__ import annotations
-
 import re
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from weaviate_codegen.stubs.methods import Methods
-from weaviate_codegen.stubs.signatures import Checker, overloads, quoted
+from weaviate_codegen.stubs.signatures import Checker, Signature, Sources, overloads, quoted
 from weaviate_codegen.stubs.tenant_checks import FOR_DECORATORS, needs_tenant, tenant_checks
 from weaviate_codegen.wrapping import wrap
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from weaviate_codegen.stubs.signatures import Signature, Sources
 
 
 class Resource(NamedTuple):

@@ -1,19 +1,14 @@
 """Reads the signatures of the client from its source code, so that a stub can repeat them with other types."""
 
-from __future__ import annotations
-
 import ast
 import builtins
 import re
 import textwrap
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from enum import Enum
-from typing import TYPE_CHECKING
 
 from weaviate_codegen.wrapping import wrap
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
 
 
 class Checker(Enum):

@@ -3,15 +3,10 @@
 These signatures take anything for the other parameters. So they are few and short, and so are error messages.
 """
 
-from __future__ import annotations
-
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from weaviate_codegen.stubs.signatures import Checker, Parameter, Signature
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
 
 FOR_DECORATORS = Signature("__call__", (Parameter("_", "Never", None, is_keyword=True),), "Never", is_async=False)
 """An overload that takes no call. Each table starts with the same.

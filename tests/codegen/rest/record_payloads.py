@@ -4,8 +4,6 @@ It starts an empty server of that version, from the binary that the tests use. `
 version does not know is left out, so that one scenario serves all.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import re

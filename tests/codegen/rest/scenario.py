@@ -1,7 +1,5 @@
 """What record_payloads.py asks a server: every resource once as it should be, and the errors that clients meet."""
 
-from __future__ import annotations
-
 AUTHOR = "5b6a08ba-1d46-43aa-89cc-8b070790c6f1"
 ARTICLE = "5b6a08ba-1d46-43aa-89cc-8b070790c6f2"
 OTHER = "5b6a08ba-1d46-43aa-89cc-8b070790c6f3"

@@ -1,7 +1,5 @@
 """What the tests of the REST pipeline share: documents, generated packages, and how answers are compared."""
 
-from __future__ import annotations
-
 import copy
 import importlib
 import json

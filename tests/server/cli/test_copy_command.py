@@ -1,8 +1,7 @@
 """`weaviate copy` from local mode to real servers and back."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
@@ -11,15 +10,9 @@ from tests.server.roles_guide import SETTINGS
 from tests.server.text_model import MODULE, serving_model
 from tests.support import copied_library
 from tests.support.indexes import assert_searchable
-from tests.support.servers import NEWEST
+from tests.support.servers import NEWEST, Server, ServerFactory
 from weaviate.cli.command_line import main
 from weaviate.rbac import Permissions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from tests.support.servers import Server, ServerFactory
 
 
 @pytest.fixture

@@ -1,21 +1,17 @@
 """An identity provider on loopback that a real server believes: it signs its tokens, and publishes the key."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json
 import math
 import random
 import time
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import parse_qs
 
 from tests.support.web_servers import QuietHandler, WebServer, running
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 _PUBLIC_EXPONENT = 65537
 _SMALL_PRIMES = math.prod(

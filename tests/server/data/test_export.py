@@ -1,7 +1,5 @@
 """Exports of every data type, of filters and tenants, and of a class that others write to."""
 
-from __future__ import annotations
-
 import random
 from uuid import UUID
 

@@ -1,11 +1,9 @@
 """`EmbeddedOptions` with a real server."""
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import httpx
 import pytest
@@ -14,12 +12,8 @@ import weaviate
 from tests.support import servers
 from tests.support.pages import blocks
 from tests.support.paths import ROOT
+from weaviate.embedded import EmbeddedDB
 from weaviate.embedded.ports import free_ports
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from weaviate.embedded import EmbeddedDB
 
 pytestmark = pytest.mark.tools
 

@@ -1,14 +1,12 @@
 """`python -m weaviate.gateway` in front of a real server without GraphQL, with clients that speak GraphQL."""
 
-from __future__ import annotations
-
 import re
 import signal
 import subprocess
 import sys
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
 
 import httpx
 import pytest
@@ -17,14 +15,9 @@ from gql.dsl import DSLQuery, DSLSchema, dsl_gql
 from gql.transport.httpx import HTTPXTransport
 
 from tests.support.paths import ROOT
-from tests.support.servers import NEWEST
+from tests.support.servers import NEWEST, ServerFactory
 from tests.support.v3_programs import run_with_version_3
 from tests.support.web_servers import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from tests.support.servers import ServerFactory
 
 pytestmark = pytest.mark.tools
 

@@ -1,7 +1,5 @@
 """Named vectors, groups, aggregates, tenants and validation against the schema, on real servers."""
 
-from __future__ import annotations
-
 import math
 from datetime import UTC, datetime, timedelta
 

@@ -1,7 +1,5 @@
 """Filters, searches and selections on real servers, with strings that are hard to escape."""
 
-from __future__ import annotations
-
 import datetime
 import random
 import string

@@ -1,7 +1,5 @@
 """Draw a history: a few calls of two programs that write the same three objects."""
 
-from __future__ import annotations
-
 import itertools
 import random
 from dataclasses import dataclass, field

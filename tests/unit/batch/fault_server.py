@@ -1,12 +1,11 @@
 """A server for batches: it stores what it gets, and fails as the test tells it to."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import time
 from collections import Counter, deque
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable
+from typing import Any
 from urllib.parse import parse_qs, urlsplit
 
 from tests.support.messages import reply_with
@@ -15,18 +14,13 @@ from weaviate.aio.batch import AsyncBatch
 from weaviate.batch import Batch
 from weaviate.batch.payloads import item_of
 from weaviate.config import Retry
-from weaviate.connect import Response
+from weaviate.connect import Deadline, Request, Response
 from weaviate.connect.connection import AsyncConnection
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.protobuf import decode, encode
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.transport import Timeouts, connection_error
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError, item_error
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from weaviate.connect import Deadline, Request
 
 TRANSIENT = ("500", "502 html", "503", "reset", "timeout", "empty", "no list", "cut json", "short")
 """Faults after which the items may have been stored. With " stored" behind its name, the server has stored them."""

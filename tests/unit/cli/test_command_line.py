@@ -1,10 +1,8 @@
 """Arguments of the `weaviate` command, connections, errors, and `weaviate schema show`."""
 
-from __future__ import annotations
-
 import json
+from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -13,9 +11,6 @@ from tests.support import local_mode
 from tests.support.loopback import Loopback, respond, server_context, silence
 from tests.support.tools import run_python
 from tests.unit.cli.commands import Command, Finished
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 
 @pytest.fixture

@@ -1,7 +1,5 @@
 """`weaviate import` and `weaviate export`."""
 
-from __future__ import annotations
-
 import codecs
 import csv
 import json
@@ -9,8 +7,10 @@ import signal
 import subprocess
 import sys
 import threading
+from collections.abc import Iterator
 from datetime import datetime
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import openpyxl
 import pytest
@@ -23,13 +23,8 @@ from tests.support.copied_library import UUIDS
 from tests.support.definitions import typed
 from tests.support.stand_ins import sends_signals, serving
 from tests.unit.cli.commands import Command
+from weaviate.connect.transport import Request, Response
 from weaviate.local.server import Server
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from weaviate.connect.transport import Request, Response
 
 ARTICLE = {
     "class": "Article",

@@ -1,12 +1,11 @@
 """A Weaviate with a login and its identity provider, as one function for `httpx.MockTransport`."""
 
-from __future__ import annotations
-
 import json
 import threading
+from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import httpx
 
@@ -17,9 +16,6 @@ from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.flow import drive
 from weaviate.connect.transport import Deadline
 from weaviate.connect.user_transport import UserTransport
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 WEAVIATE = "http://weaviate.test"
 PROVIDER = "https://idp.test"

@@ -4,16 +4,13 @@ A typed class declares its time to live and its int properties. These stages rea
 Cost: a lookup of that definition, once a minute. If it fails, queries go out as they are for that minute.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from weaviate._core.definitions import data_type_of, properties_by_name, section
 from weaviate._core.server_faults import EXPIRED_OBJECTS, LARGE_INTS
 from weaviate._core.time_to_live import TimeToLive
+from weaviate._query.class_request import ClassRequest
 from weaviate._query.conditions import conditions, operators_in, property_of
 from weaviate._query.look_ups import LookUps
-from weaviate._query.staged_query import StagedQuery, answer_to
+from weaviate._query.staged_query import StagedQuery, StageFlow, answer_to
 from weaviate._query.workaround import Workaround
 from weaviate._query.workarounds.int_look_ups import REASON
 from weaviate._query.workarounds.living_objects import ExpiredStartError, LivingObjects
@@ -21,10 +18,6 @@ from weaviate._query.workarounds.second_reads import remove_uuid, with_uuid
 from weaviate._server.error_texts import is_forbidden
 from weaviate.search.answer_vectors import objects_at
 from weaviate.types import JsonObject
-
-if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest
-    from weaviate._query.staged_query import StageFlow
 
 _NO_FILTERS = (
     "queries can't leave out all expired objects, because your key may not use a filter. Give its role the permission "

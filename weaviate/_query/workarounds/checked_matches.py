@@ -1,29 +1,20 @@
 """The check of a write's matches against their stored values, and the workaround for line breaks that uses it."""
 
-from __future__ import annotations
-
+from collections.abc import Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
+from weaviate._core.server_faults import Fault
 from weaviate._core.tokenization import Analyzer, like_pattern
+from weaviate._query.class_request import ClassRequest
 from weaviate._query.conditions import FIRST_WITH_NOT, by_uuids, combined, negation, signed_conditions, sort_key
 from weaviate._query.exact_texts import ExactFilter, TextCondition, compared_clauses, first_text
-from weaviate._query.look_ups import FEW, NoAnswerError, uuids_of
+from weaviate._query.look_ups import FEW, LookUps, NoAnswerError, uuids_of
+from weaviate._query.staged_query import StageFlow
 from weaviate._query.stored_texts import owner_definition, rows_with_texts, with_expiry_and_uuid
-from weaviate._query.workaround import Workaround, refusal, rows_of
+from weaviate._query.workaround import Workaround, WorkaroundFlow, refusal, rows_of
 from weaviate.search.thresholds import MOST_RESULTS
-from weaviate.types import is_text
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate._core.server_faults import Fault
-    from weaviate._query.class_request import ClassRequest
-    from weaviate._query.look_ups import LookUps
-    from weaviate._query.staged_query import StageFlow
-    from weaviate._query.workaround import WorkaroundFlow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_text
 
 
 def without_wrong_matches(

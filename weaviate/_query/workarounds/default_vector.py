@@ -1,26 +1,17 @@
 """The workaround for `_additional { vector }` in a class whose only vector is named `default`."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Collection, Iterator
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import has_only_default_vector, section
 from weaviate._core.server_faults import EMPTY_VECTOR
-from weaviate._query.staged_query import StagedQuery, answer_to
+from weaviate._query.staged_query import StagedQuery, StageFlow, answer_to
 from weaviate._query.workaround import Workaround
-from weaviate.search.answer_vectors import objects_at
+from weaviate.search.answer_vectors import KeyPath, objects_at
 from weaviate.search.fields import FRAGMENT, SelectedField, new_field
 from weaviate.types import JsonObject
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from weaviate._query.staged_query import StageFlow
-    from weaviate.search.answer_vectors import KeyPath
-
 
 _SELECTS_VECTOR = re.compile(r"\bvector\b(?![\s,]*:)")
 _ALIAS = "_default"

@@ -1,16 +1,14 @@
 """The workaround for GraphQL searches with a distance or certainty, and for the modules of such searches."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Callable
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import section
 from weaviate._core.server_faults import WHOLE_DISTANCE
-from weaviate._query.class_request import ADDITIONAL, OWN_UUID, merged_roots
-from weaviate._query.separate_searches import FailedRequestError, SeparateSearch, answer_without
-from weaviate._query.staged_query import StagedQuery, answer_to
+from weaviate._query.class_request import ADDITIONAL, OWN_UUID, ClassRequest, Rows, merged_roots
+from weaviate._query.separate_searches import Ask, FailedRequestError, SeparateSearch, answer_without
+from weaviate._query.staged_query import StagedQuery, StageFlow, answer_to
 from weaviate._query.workaround import Workaround
 from weaviate._server.error_texts import lower_limit
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES
@@ -27,13 +25,6 @@ from weaviate.search.thresholds import (
 )
 from weaviate.types import JsonObject, is_object
 from weaviate.warnings import Warnings
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from weaviate._query.class_request import ClassRequest, Rows
-    from weaviate._query.separate_searches import Ask
-    from weaviate._query.staged_query import StageFlow
 
 _SCORE = new_field("score", key="_score")
 

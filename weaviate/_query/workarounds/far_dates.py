@@ -1,15 +1,14 @@
 """Ranges of dates beside "far" dates: those before 1678 or after 2261, such as 9999-12-31 for "never"."""
 
-from __future__ import annotations
-
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.definitions import expiry_filter, has_tenants
 from weaviate._core.objects import COMPARISONS, RANGES, date_nanoseconds
 from weaviate._core.server_faults import FAR_DATE, USUAL_DAYS, is_far_date, nearest_indexed_date, overflowed
 from weaviate._core.time_to_live import TIMESTAMPS
-from weaviate._query.class_request import ALL_KINDS
+from weaviate._query.class_request import ALL_KINDS, ClassRequest, Rows
 from weaviate._query.conditions import (
     FIRST_WITH_NOT,
     OPPOSITES,
@@ -32,17 +31,11 @@ from weaviate._query.conditions import (
 )
 from weaviate._query.exact_texts import TextCondition
 from weaviate._query.look_ups import UUID, LookUps, NoAnswerError, uuids_of
-from weaviate._query.workaround import Workaround, rows_of
+from weaviate._query.staged_query import StageFlow
+from weaviate._query.workaround import Workaround, WorkaroundFlow, rows_of
 from weaviate.exceptions import QueryValueError
 from weaviate.search.fields import EnumName
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate._query.class_request import ClassRequest, Rows
-    from weaviate._query.staged_query import StageFlow
-    from weaviate._query.workaround import WorkaroundFlow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _SAMPLE = 100
 _MOST_DATES = 100

@@ -1,27 +1,19 @@
 """The lookups that tell `LargeInts` whether an int property has values beyond 32 bits. Results last for a minute."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from weaviate._core.definitions import has_any_index, has_filterable_index, properties_by_name, section
-from weaviate._query.conditions import (
-    condition,
-    listed,
-)
+from weaviate._query.class_request import ClassRequest, Rows
+from weaviate._query.conditions import condition, listed
 from weaviate._query.look_ups import UUID, parsed_fields
+from weaviate._query.staged_query import StagedQuery, StageFlow
 from weaviate._server.error_texts import is_forbidden, takes_no_int
 from weaviate.exceptions import WeaviateGraphQLError, WeaviateTimeoutError
 from weaviate.search.fields import SelectedField, Selection, new_field
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from weaviate._query.class_request import ClassRequest, Rows
-    from weaviate._query.staged_query import StagedQuery, StageFlow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 REASON = "integers beyond 32 bits"
 

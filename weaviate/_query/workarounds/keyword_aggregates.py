@@ -1,26 +1,21 @@
 """Implement `aggregate(...).with_bm25(...)` by turning the words of the keyword search into a filter."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import has_searchable_index, properties_by_name, section
 from weaviate._core.hints import did_you_mean
 from weaviate._core.objects import without_nulls
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
+from weaviate._query.class_request import ClassRequest
 from weaviate._query.conditions import combined, condition, listed, narrowed, no_object
-from weaviate._query.workaround import Workaround, rows_of
+from weaviate._query.workaround import Workaround, WorkaroundFlow, rows_of
 from weaviate._server.catalog import look_up_class
 from weaviate.connect import operations
+from weaviate.connect.flow import Flow
 from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import QueryValueError, ServerTooOldError
-
-if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest
-    from weaviate._query.workaround import WorkaroundFlow
-    from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 
 class KeywordAggregate(Workaround):

@@ -1,13 +1,13 @@
 """The rule for expired objects: a query of a class that hides them gives what it would give if they were deleted."""
 
-from __future__ import annotations
-
+from collections.abc import Generator
 from contextlib import suppress
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import references_of, section
+from weaviate._query.class_request import ClassRequest, Rows
 from weaviate._query.conditions import (
     by_uuids,
     combined,
@@ -21,20 +21,14 @@ from weaviate._query.conditions import (
     sort_key,
 )
 from weaviate._query.look_ups import FEW, UUID, NoAnswerError, uuids_of
-from weaviate._query.workaround import Workaround, rows_of
+from weaviate._query.staged_query import StagedQuery, StageFlow
+from weaviate._query.workaround import Workaround, WorkaroundFlow, rows_of
 from weaviate._server.catalog import Catalog
 from weaviate._server.hidden_expiry import Expiry, current_expiry
+from weaviate.connect.flow import FlowStep
 from weaviate.exceptions import ObjectNotFoundError, QueryValueError, WeaviateConnectionError, WeaviateGraphQLError
 from weaviate.search.thresholds import DEFAULT_LIMIT, MOST_RESULTS, THRESHOLD_LIMITS, asks_for_all, has_threshold
-
-if TYPE_CHECKING:
-    from collections.abc import Generator
-
-    from weaviate._query.class_request import ClassRequest, Rows
-    from weaviate._query.staged_query import StagedQuery, StageFlow
-    from weaviate._query.workaround import WorkaroundFlow
-    from weaviate.connect.flow import FlowStep
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _OF_LISTS = frozenset({"after", "consistencyLevel", "limit", "offset", "tenant"})
 _OF_FIRST_PAGES = (_OF_LISTS - {"offset"}) | {"bm25", "nearObject", "nearVector", "sort", "where"}

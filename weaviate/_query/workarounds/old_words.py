@@ -1,16 +1,15 @@
 """The workaround for deletes and updates that would match a text by the words that it had before an update."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import has_filterable_index, has_searchable_index, section
 from weaviate._core.objects import COMPARISONS, RANGES
+from weaviate._core.server_faults import Release
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, like_pattern
 from weaviate._core.uuids import uuid_spellings
+from weaviate._query.class_request import ClassRequest
 from weaviate._query.conditions import (
     FIRST_WITH_NOT,
     by_uuids,
@@ -24,18 +23,12 @@ from weaviate._query.conditions import (
 )
 from weaviate._query.exact_texts import TextCondition, first_text
 from weaviate._query.look_ups import NoAnswerError, uuids_of
+from weaviate._query.staged_query import StageFlow
 from weaviate._query.stored_texts import owner_definition, rows_with_texts
-from weaviate._query.workaround import Workaround, refusal, rows_of
+from weaviate._query.workaround import Workaround, WorkaroundFlow, refusal, rows_of
 from weaviate.gql.where import METADATA
 from weaviate.search.thresholds import MOST_RESULTS
-from weaviate.types import is_text
-
-if TYPE_CHECKING:
-    from weaviate._core.server_faults import Release
-    from weaviate._query.class_request import ClassRequest
-    from weaviate._query.staged_query import StageFlow
-    from weaviate._query.workaround import WorkaroundFlow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_text
 
 _MAY_WIDEN = frozenset({"IsNull", "Not", "WithinGeoRange"})
 """The operators with which a corrected filter can match objects that the given one does not."""

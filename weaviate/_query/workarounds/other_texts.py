@@ -1,48 +1,35 @@
 """The refusal of a delete or update that reaches other objects by words than it would by whole texts."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
 from itertools import compress
-from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
 from weaviate._core.objects import COMPARISONS, RANGES
+from weaviate._core.server_faults import Release
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, Whole
+from weaviate._query.class_request import ClassRequest, Rows
 from weaviate._query.conditions import by_uuids, combined, every_object, replaced, signed_conditions
 from weaviate._query.exact_texts import (
     OPERATORS,
     POSITIVE_OPERATORS,
     ExactFilter,
+    TextCheck,
+    TextCondition,
     compared_clauses,
     first_text,
     owner_of,
     text_conditions,
 )
-from weaviate._query.look_ups import UUID, NoAnswerError, uuids_of
-from weaviate._query.stored_texts import (
-    all_have_prefix,
-    has_no_other_texts,
-    lists_all_targets,
-    rows_with_texts,
-    tally,
-)
-from weaviate._query.workaround import Workaround, rows_of
+from weaviate._query.look_ups import UUID, LookUps, NoAnswerError, uuids_of
+from weaviate._query.staged_query import StageFlow
+from weaviate._query.stored_texts import all_have_prefix, has_no_other_texts, lists_all_targets, rows_with_texts, tally
+from weaviate._query.workaround import Workaround, WorkaroundFlow, rows_of
 from weaviate.exceptions import QueryValueError, WriteRefusedError
 from weaviate.search.fields import EnumName
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-
-    from weaviate._core.server_faults import Release
-    from weaviate._query.class_request import ClassRequest, Rows
-    from weaviate._query.exact_texts import TextCheck, TextCondition
-    from weaviate._query.look_ups import LookUps
-    from weaviate._query.staged_query import StageFlow
-    from weaviate._query.workaround import WorkaroundFlow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _ADVICE = 'To compare whole values, pass exact=True, or create the property with "tokenization": "field".'
 _ADVICE_FOR_LIKE = (

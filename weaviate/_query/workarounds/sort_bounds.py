@@ -6,9 +6,7 @@ filter that ends just after the page makes the correct sort fast too.
 https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/query_planner.go#L195-L210
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import (
@@ -20,6 +18,7 @@ from weaviate._core.definitions import (
     properties_by_name,
     section,
 )
+from weaviate._query.class_request import ClassRequest
 from weaviate._query.conditions import (
     VALUE_KEYS,
     combined,
@@ -32,15 +31,11 @@ from weaviate._query.conditions import (
     property_of,
     read_whole,
 )
-from weaviate._query.look_ups import NoAnswerError
+from weaviate._query.look_ups import LookUps, NoAnswerError
+from weaviate._query.staged_query import StageFlow
 from weaviate._server.error_texts import lower_limit
 from weaviate.gql.where import METADATA
-
-if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest
-    from weaviate._query.look_ups import LookUps
-    from weaviate._query.staged_query import StageFlow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _EXTRA_OBJECTS = 20
 """The number of extra objects that the bound of a page includes, in case some are deleted before the page is read."""

@@ -1,25 +1,16 @@
 """The workaround for a vector search with a sort over GraphQL."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from weaviate._core import server_faults
-from weaviate._query.class_request import ADDITIONAL, merged_roots
+from weaviate._query.class_request import ADDITIONAL, ClassRequest, Rows, merged_roots
 from weaviate._query.conditions import sort_key, without_index
 from weaviate._query.look_ups import LookUps, NoAnswerError
 from weaviate._query.page_selection import PageSelection, share_profile
-from weaviate._query.separate_searches import SeparateSearch, answer_apart
-from weaviate._query.staged_query import StagedQuery, answer_to
+from weaviate._query.separate_searches import Ask, SeparateSearch, answer_apart
+from weaviate._query.staged_query import StagedQuery, StageFlow, answer_to
 from weaviate._query.workaround import Workaround
 from weaviate.search.fields import document_of
 from weaviate.search.thresholds import asks_for_all
 from weaviate.types import JsonObject
-
-if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest, Rows
-    from weaviate._query.separate_searches import Ask
-    from weaviate._query.staged_query import StageFlow
 
 
 class NearestOfShards(Workaround[StagedQuery, JsonObject]):

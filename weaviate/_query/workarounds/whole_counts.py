@@ -1,19 +1,12 @@
 """The workaround that keeps a count of all objects from waiting for a node that has stopped."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from weaviate._core.server_faults import COUNT_OF_ALL_REPLICAS
+from weaviate._query.class_request import ClassRequest
 from weaviate._query.look_ups import count_limit
-from weaviate._query.staged_query import StagedQuery
+from weaviate._query.staged_query import StagedQuery, StageFlow
 from weaviate._query.workaround import Workaround
 from weaviate.connect.flow import RequestAbandonedError, ShortWait
 from weaviate.types import JsonObject
-
-if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest
-    from weaviate._query.staged_query import StageFlow
 
 _SECONDS_FOR_ALL_REPLICAS = 2.0
 

@@ -1,14 +1,13 @@
 """The filters of typed classes, such as `Account.status == "Verified"`, compare texts as whole values."""
 
-from __future__ import annotations
-
+from collections.abc import Generator, Iterable, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.definitions import expiry_filter, has_several_shards
 from weaviate._core.objects import RANGES
 from weaviate._core.tokenization import Whole, WholeField
-from weaviate._query.class_request import ADDITIONAL, HIDDEN
+from weaviate._query.class_request import ADDITIONAL, HIDDEN, ClassRequest, Rows
 from weaviate._query.conditions import (
     by_uuids,
     is_name,
@@ -24,6 +23,7 @@ from weaviate._query.exact_texts import (
     OPERATORS,
     POSITIVE_OPERATORS,
     NeedsListError,
+    Simplified,
     TextCondition,
     compared_clauses,
     first_text,
@@ -34,6 +34,7 @@ from weaviate._query.exact_texts import (
     whole_clauses,
 )
 from weaviate._query.look_ups import UUID, NoAnswerError, parsed_fields, uuids_of
+from weaviate._query.staged_query import StagedQuery, StageFlow
 from weaviate._query.stored_texts import (
     Tally,
     as_filter,
@@ -45,23 +46,14 @@ from weaviate._query.stored_texts import (
     tally,
 )
 from weaviate._query.word_filters import WordFilter
-from weaviate._query.workaround import Workaround, rows_of
+from weaviate._query.workaround import Workaround, WorkaroundFlow, rows_of
 from weaviate._server.error_texts import is_forbidden
+from weaviate.connect.flow import FlowStep
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.where import METADATA
 from weaviate.search.fields import new_field
 from weaviate.search.thresholds import MOST_RESULTS
-
-if TYPE_CHECKING:
-    from collections.abc import Generator, Iterable, Sequence
-
-    from weaviate._query.class_request import ClassRequest, Rows
-    from weaviate._query.exact_texts import Simplified
-    from weaviate._query.staged_query import StagedQuery, StageFlow
-    from weaviate._query.workaround import WorkaroundFlow
-    from weaviate.connect.flow import FlowStep
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject
 
 type _Attempt = Generator[FlowStep | StagedQuery | ClassRequest, Any, Rows | None]
 """A flow that returns the rows of a request, or None if it can't prove them."""

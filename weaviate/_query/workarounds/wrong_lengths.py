@@ -1,18 +1,11 @@
 """Workarounds that keep a delete or an update from the objects that match only because the length index is wrong."""
 
-from __future__ import annotations
-
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import (
-    data_type_of,
-    has_class_index,
-    is_reference,
-    properties_by_name,
-)
+from weaviate._core.definitions import data_type_of, has_class_index, is_reference, properties_by_name
 from weaviate._core.objects import COMPARISONS
+from weaviate._query.class_request import ClassRequest
 from weaviate._query.conditions import (
     FIRST_WITH_NOT,
     NEGATIONS,
@@ -28,16 +21,12 @@ from weaviate._query.conditions import (
 )
 from weaviate._query.exact_texts import TextCondition
 from weaviate._query.look_ups import UUID, NoAnswerError, uuids_of
+from weaviate._query.staged_query import StageFlow
 from weaviate._query.stored_texts import owner_definition
-from weaviate._query.workaround import Workaround, rows_of
+from weaviate._query.workaround import Workaround, WorkaroundFlow, rows_of
 from weaviate._query.workarounds.checked_matches import without_wrong_matches
 from weaviate._query.workarounds.null_filters import null_conditions
-
-if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest
-    from weaviate._query.staged_query import StageFlow
-    from weaviate._query.workaround import WorkaroundFlow
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _TEXTS = frozenset({"text", "text[]"})
 _OTHER_LISTS = frozenset({"boolean[]", "date[]", "int[]", "number[]", "uuid[]"})

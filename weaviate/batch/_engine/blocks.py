@@ -32,9 +32,11 @@ import os
 import sys
 import threading
 import weakref
+from collections.abc import Generator, Iterable
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
+from types import FrameType
 from typing import TYPE_CHECKING, Any
 
 from weaviate._objects.queued_writes import BLOCKS, OPEN_BLOCKS
@@ -42,12 +44,10 @@ from weaviate.batch._engine.engine import Engine, calling_back
 from weaviate.batch._engine.failures import Failure, Report
 from weaviate.batch._engine.queue import CallerResults
 from weaviate.batch._engine.worker_exit import watch_worker
+from weaviate.batch.settings import BatchSettings
 
 if TYPE_CHECKING:
-    from collections.abc import Generator, Iterable
-    from types import FrameType
-
-    from weaviate.batch.settings import BatchSettings, Callback
+    from weaviate.batch.settings import Callback
 
 
 @dataclass(slots=True, eq=False)

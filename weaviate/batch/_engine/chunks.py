@@ -1,20 +1,15 @@
 """The items of one batch request, the ways to split them, and their results."""
 
-from __future__ import annotations
-
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from itertools import groupby
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from weaviate.batch._engine.items import Item
+from weaviate.batch._engine.outcomes import Answer
+from weaviate.batch._engine.senders import Sender
 from weaviate.connect.fallback import Fallback
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate.batch._engine.items import Item
-    from weaviate.batch._engine.outcomes import Answer
-    from weaviate.batch._engine.senders import Sender
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 
 @dataclass

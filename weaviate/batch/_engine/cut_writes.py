@@ -3,10 +3,8 @@
 The cut may have met a request of this batch, or of an earlier run that was killed. `row_rewrites` closes the gaps.
 """
 
-from __future__ import annotations
-
 import logging
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Sequence
 
 from weaviate._core.objects import vectors_of
 from weaviate._gaps.index_gaps import (
@@ -19,15 +17,11 @@ from weaviate._gaps.index_gaps import (
 )
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._server.patience import may_pass
+from weaviate.batch._engine.items import Item
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Steps
 from weaviate.exceptions import WeaviateTimeoutError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from weaviate.batch._engine.items import Item
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Steps
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 type Place = tuple[str, str | None]
 """A class name, and a tenant or None."""

@@ -6,14 +6,13 @@ an asyncio task.
 A late write is a request that has timed out for the client, but that a stalled node may still carry out.
 """
 
-from __future__ import annotations
-
 import logging
 import math
 from collections import Counter
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from weaviate._gaps.index_gaps import checks_indexes
 from weaviate._server.catalog import ClassNotLoadedError
@@ -28,9 +27,11 @@ from weaviate._server.patience import (
 )
 from weaviate._server.written_vectors import needs_class_for_unnamed, takes_default_name
 from weaviate._write import held_writes
+from weaviate._write.held_writes import HeldWrite
 from weaviate.batch._engine.chunks import Chunk, Result
 from weaviate.batch._engine.items import (
     SENT,
+    Item,
     batch_request,
     drop_stray_vectors,
     fit_single_rows,
@@ -41,6 +42,7 @@ from weaviate.batch._engine.items import (
 )
 from weaviate.batch._engine.key_renewal import renew, renew_if_refused, renew_provider_keys
 from weaviate.batch._engine.outcomes import (
+    Answer,
     Rejections,
     all_stored,
     failed_result,
@@ -48,8 +50,10 @@ from weaviate.batch._engine.outcomes import (
     outdated,
     unloaded_classes,
 )
+from weaviate.batch._engine.queue import ItemQueue
 from weaviate.batch._engine.row_rewrites import RowRewrites, unrepaired_gaps
 from weaviate.batch._engine.silence import SilenceCheck
+from weaviate.batch._engine.sizing import Sizer
 from weaviate.batch._engine.source_aliases import follow_aliases, from_class, mark_if_alias_moved
 from weaviate.batch._engine.unclear_outcomes import (
     LOOKUPS_AT_ONCE,
@@ -61,13 +65,14 @@ from weaviate.batch._engine.unclear_outcomes import (
     reference_of,
     watch_seconds,
 )
-from weaviate.batch.settings import DefaultRetries
+from weaviate.batch.settings import BatchSettings, DefaultRetries
+from weaviate.connect.connection import BaseConnection
 from weaviate.connect.fallback import Fallback
-from weaviate.connect.flow import Pause, Together, respond
+from weaviate.connect.flow import Pause, Steps, Together, respond
 from weaviate.connect.message_api import is_from_message_api, may_have_stored, needs_rest
 from weaviate.connect.operations import message_call, unexpected_status
-from weaviate.connect.retry import SLOW_SECONDS, TRANSIENT_STATUSES, RetryPolicy, will_pass
-from weaviate.connect.transport import Timeouts, extend_message, mark_sent_earlier
+from weaviate.connect.retry import SLOW_SECONDS, TRANSIENT_STATUSES, Outcome, RetryPolicy, will_pass
+from weaviate.connect.transport import Response, Timeouts, extend_message, mark_sent_earlier
 from weaviate.exceptions import (
     AuthenticationFailedException,
     ResponseCannotBeDecodedException,
@@ -77,21 +82,6 @@ from weaviate.exceptions import (
     WeaviateTimeoutError,
     item_error,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping, Sequence
-
-    from weaviate._write.held_writes import HeldWrite
-    from weaviate.batch._engine.items import Item
-    from weaviate.batch._engine.outcomes import Answer
-    from weaviate.batch._engine.queue import ItemQueue
-    from weaviate.batch._engine.sizing import Sizer
-    from weaviate.batch.settings import BatchSettings
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Steps
-    from weaviate.connect.retry import Outcome
-    from weaviate.connect.transport import Response
-
 
 type SendError = WeaviateConnectionError | UnexpectedStatusCodeException | ResponseCannotBeDecodedException
 

@@ -4,8 +4,6 @@ A subclass decides how requests run concurrently: with threads in `thread_engine
 `task_engine.py`.
 """
 
-from __future__ import annotations
-
 import atexit
 import logging
 import math
@@ -13,34 +11,29 @@ import os
 import sys
 import time
 import weakref
+from collections.abc import Callable, Generator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 from weaviate._server.patience import Patience
+from weaviate.batch._engine.chunks import Result
 from weaviate.batch._engine.cut_writes import CutWrites
 from weaviate.batch._engine.delivery import Delivery
+from weaviate.batch._engine.failures import Report
 from weaviate.batch._engine.items import Item, State
-from weaviate.batch._engine.outcomes import failed_result
+from weaviate.batch._engine.outcomes import Answer, failed_result
 from weaviate.batch._engine.queue import ItemQueue
 from weaviate.batch._engine.sizing import Pacer, Sizer
-from weaviate.batch.settings import DefaultRetries
+from weaviate.batch.settings import BatchSettings, DefaultRetries
+from weaviate.connect.connection import BaseConnection
+from weaviate.connect.flow import Steps
 from weaviate.connect.transport import extend_message
 from weaviate.exceptions import WeaviateBaseError, item_error
+from weaviate.types import JsonObject
 from weaviate.util import check_batch_result
 from weaviate.warnings import Warnings
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Generator, Sequence
-
-    from weaviate.batch._engine.chunks import Result
-    from weaviate.batch._engine.failures import Report
-    from weaviate.batch._engine.outcomes import Answer
-    from weaviate.batch.settings import BatchSettings
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Steps
-    from weaviate.types import JsonObject
 
 EXIT_SECONDS = 5.0
 """The total time that all batches get to send their remaining items at interpreter exit, plus the measured latency."""

@@ -1,24 +1,17 @@
 """Keep the failed items of a batch, report them to the program, and discard them once they have been read."""
 
-from __future__ import annotations
-
 import logging
 from collections import Counter
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from inspect import CO_ASYNC_GENERATOR
 from traceback import walk_tb
-from typing import TYPE_CHECKING
 
-from weaviate.batch.results import BatchSnapshot
+from weaviate.batch.payloads import Kind
+from weaviate.batch.results import BatchSnapshot, FailedItem
+from weaviate.batch.settings import BatchSettings
 from weaviate.exceptions import BatchError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from weaviate.batch.payloads import Kind
-    from weaviate.batch.results import FailedItem
-    from weaviate.batch.settings import BatchSettings
 
 MAX_UNREAD = 10_000
 """The maximum number of failures from earlier blocks that are kept if the program has not read them."""

@@ -4,14 +4,12 @@ An item is encoded when it is added, so later changes to the user's data have no
 orjson's output, because that output can occupy up to eight times its length in memory.
 """
 
-from __future__ import annotations
-
 import re
 import struct
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, TypeIs, cast
 
 import orjson
 
@@ -30,12 +28,7 @@ from weaviate._core.objects import ColumnVector
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.floats import is_finite, pack_floats
 from weaviate.connect.protobuf import encode, encode_struct, encoded_key, varint
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from typing import TypeIs
-
-    from weaviate.types import Vector, VectorInput
+from weaviate.types import Vector, VectorInput
 
 _RESULT_KEY = b'"result"'
 _BEACON = re.compile(rb"weaviate://localhost/(?:[\w:]+/)?([0-9a-fA-F-]{36})")

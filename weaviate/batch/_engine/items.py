@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
 from typing import TYPE_CHECKING, Any
@@ -11,24 +12,20 @@ from weaviate._core.objects import has_rival_vectors, links_of, vector_argument,
 from weaviate._server.catalog import visible_class
 from weaviate._server.error_texts import is_target_missing, is_target_tenant_missing
 from weaviate._server.written_vectors import with_rows, without_stray_vector
-from weaviate.batch._engine.item_encoding import AS_JSON, encode_object
-from weaviate.batch.payloads import item_of
+from weaviate._write.held_writes import HeldWrite
+from weaviate._write.write import Write
+from weaviate.batch._engine.item_encoding import AS_JSON, Form, encode_object
+from weaviate.batch._engine.senders import Sender
+from weaviate.batch.payloads import Kind, item_of
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
+from weaviate.connect.flow import Flow
 from weaviate.connect.protobuf import encode, encoded_key, varint
 from weaviate.connect.transport import LARGE_BODY, keep_freed_memory
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Sequence
-
-    from weaviate._write.held_writes import HeldWrite
-    from weaviate._write.write import Write
-    from weaviate.batch._engine.item_encoding import Form
-    from weaviate.batch._engine.senders import Sender
-    from weaviate.batch.payloads import Kind
-    from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
-    from weaviate.types import JsonObject
 
 
 class State(Enum):

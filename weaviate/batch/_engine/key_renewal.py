@@ -1,25 +1,18 @@
 """Give batch items new credentials before a retry or after a rejection, each from its own caller's context."""
 
-from __future__ import annotations
-
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from weaviate._server.error_texts import is_forbidden, is_key_refused
+from weaviate.batch._engine.chunks import Chunk
+from weaviate.batch._engine.items import Item
 from weaviate.batch._engine.senders import Sender, current_results
-from weaviate.connect.flow import InContext
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import InContext, Steps
 from weaviate.connect.header_functions import SENDER
+from weaviate.connect.transport import Response
 from weaviate.exceptions import AuthenticationFailedException
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from weaviate.batch._engine.chunks import Chunk
-    from weaviate.batch._engine.items import Item
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Steps
-    from weaviate.connect.transport import Response
 
 
 def renew_if_refused(connection: BaseConnection, chunk: Chunk, response: Response) -> Steps[bool]:

@@ -1,9 +1,8 @@
 """Read the result of each item from the response to a batch request, and decide which rejected items to retry."""
 
-from __future__ import annotations
-
 from collections import Counter
-from typing import TYPE_CHECKING, Any
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any
 
 from weaviate._core.arguments import DEFAULT_VECTOR, has_rows
 from weaviate._core.definitions import section
@@ -20,20 +19,14 @@ from weaviate._server.error_texts import (
     waits_for,
 )
 from weaviate.batch._engine.items import STORED, Item
+from weaviate.batch._engine.sizing import Sizer
+from weaviate.batch.settings import WeaviateErrorRetryConf
+from weaviate.connect.connection import BaseConnection
+from weaviate.connect.flow import Steps
 from weaviate.connect.message_api import batch_errors
+from weaviate.connect.transport import Response
 from weaviate.exceptions import WeaviateBaseError
-from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping, Sequence
-
-    from weaviate.batch._engine.sizing import Sizer
-    from weaviate.batch.settings import WeaviateErrorRetryConf
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Steps
-    from weaviate.connect.transport import Response
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject, is_list, is_object
 
 type Answer = tuple[Item, JsonObject, str | None]
 """A tuple of an item, its result in the format of the REST API, and the error message in that result or None."""

@@ -1,30 +1,25 @@
 """The queue of a batch, which tracks the state of each item and decides which items are sent next."""
 
-from __future__ import annotations
-
 import threading
 from collections import deque
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import replace
 from functools import reduce
 from itertools import chain, takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
+from weaviate._given.typed_objects import Sent
+from weaviate._write.held_writes import HeldWrite
+from weaviate.batch._engine.cut_writes import CutWrites
 from weaviate.batch._engine.failures import Failure, Report, read, sum_of
+from weaviate.batch._engine.item_encoding import Form
 from weaviate.batch._engine.items import SENT, STORED, Item, State
+from weaviate.batch._engine.senders import Sender
+from weaviate.batch._engine.sizing import Sizer
 from weaviate.batch._engine.unclear_outcomes import LateWrites
+from weaviate.batch.payloads import Kind
 from weaviate.batch.results import BatchSnapshot, FailedItem
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Sequence
-
-    from weaviate._given.typed_objects import Sent
-    from weaviate._write.held_writes import HeldWrite
-    from weaviate.batch._engine.cut_writes import CutWrites
-    from weaviate.batch._engine.item_encoding import Form
-    from weaviate.batch._engine.senders import Sender
-    from weaviate.batch._engine.sizing import Sizer
-    from weaviate.batch.payloads import Kind
-    from weaviate.types import VectorInput
+from weaviate.types import VectorInput
 
 
 class _InterruptSafeCondition(threading.Condition):

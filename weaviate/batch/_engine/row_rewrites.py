@@ -4,13 +4,11 @@ The server has no conditional write. So a batch writes only its own rows, whole,
 can then replace another program's write, as any batch can, but it never mixes the two.
 """
 
-from __future__ import annotations
-
+from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import (
     module_of,
@@ -21,37 +19,23 @@ from weaviate._core.definitions import (
     without_dropped_vectors,
 )
 from weaviate._core.objects import ObjectContent, vector_fields, vectors_of, writable_vectors
-from weaviate._gaps.index_gaps import (
-    CHECK_ERRORS,
-    ON_ISLAND,
-    IndexGaps,
-    checking_connection,
-    repair_call,
-)
+from weaviate._gaps.index_gaps import CHECK_ERRORS, ON_ISLAND, IndexGaps, checking_connection, repair_call
 from weaviate._gaps.index_nudges import harm_of_nudge, nudged
 from weaviate._server.catalog import visible_class
 from weaviate._server.objects import has_content
 from weaviate._server.patience import Patience
 from weaviate._server.written_vectors import takes_default_name
 from weaviate.batch._engine.chunks import Chunk
-from weaviate.batch._engine.cut_writes import by_place
-from weaviate.batch._engine.items import batch_request
+from weaviate.batch._engine.cut_writes import CutWrites, by_place
+from weaviate.batch._engine.items import Item, batch_request
 from weaviate.batch._engine.outcomes import item_results
 from weaviate.batch._engine.unclear_outcomes import LOOKUPS_AT_ONCE, may_land_late, read_item
+from weaviate.connect.base_connection import BaseConnection
 from weaviate.connect.encoding import encode_json
-from weaviate.connect.flow import concurrently
+from weaviate.connect.flow import Flow, Steps, concurrently
 from weaviate.connect.operations import expect
 from weaviate.exceptions import WeaviateBaseError, item_error
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Sequence
-
-    from weaviate.batch._engine.cut_writes import CutWrites
-    from weaviate.batch._engine.items import Item
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow, Steps
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject
 
 _RETRIES = 2
 _SHRINK_AFTER_TIMEOUT = 4

@@ -5,30 +5,21 @@ because the user may be gone when the item is sent. It also keeps the caller's c
 for a new call of the function before a retry or after a rejection.
 """
 
-from __future__ import annotations
-
 import math
 import threading
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from contextvars import Context, copy_context
 from dataclasses import dataclass, field, replace
 from functools import partial
-from typing import TYPE_CHECKING
 from weakref import WeakValueDictionary
 
-from weaviate.connect.flow import Call, drive, run_in_thread
-from weaviate.connect.header_functions import SENDER, HeaderSupply
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Call, Steps, drive, run_in_thread
+from weaviate.connect.header_functions import SENDER, HeaderFunction, Headers, HeaderSupply
 from weaviate.connect.server_apis import credential_in
 from weaviate.exceptions import AuthenticationFailedException
 from weaviate.warnings import Warnings
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
-
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Steps
-    from weaviate.connect.header_functions import HeaderFunction, Headers
-
 
 type _Caller = tuple[threading.Thread, frozenset[tuple[object, str | int]]]
 """A thread, and each of its context variables with its text, or the `id` of another value, which may be unhashable."""

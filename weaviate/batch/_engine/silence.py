@@ -5,10 +5,8 @@ items are then in doubt, and are looked up. `weaviate._server.error_texts` lists
 error causes no extra request.
 """
 
-from __future__ import annotations
-
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import section
 from weaviate._core.hints import with_advice
@@ -20,20 +18,14 @@ from weaviate._server.error_texts import (
     is_shard_refusal,
     lacks_resources,
 )
-from weaviate.batch._engine.outcomes import failed_result
+from weaviate.batch._engine.items import Item
+from weaviate.batch._engine.outcomes import Answer, failed_result
+from weaviate.batch._engine.sizing import Sizer
 from weaviate.batch._engine.unclear_outcomes import LOOKUPS_AT_ONCE, count_references, has_object, reference_of
-from weaviate.connect.flow import Together
+from weaviate.batch.settings import BatchSettings
+from weaviate.connect.connection import BaseConnection
+from weaviate.connect.flow import Steps, Together
 from weaviate.exceptions import WeaviateBaseError
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping, Sequence
-
-    from weaviate.batch._engine.items import Item
-    from weaviate.batch._engine.outcomes import Answer
-    from weaviate.batch._engine.sizing import Sizer
-    from weaviate.batch.settings import BatchSettings
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Steps
 
 MAX_MISSED_LOOKUPS = 1000
 """The number of lookups that may find nothing, after which possibly failed items are reported as unknown.

@@ -1,17 +1,13 @@
 """Choose the size of batch requests, which is fixed or adapts to the speed of the server, and limit their rate."""
 
-from __future__ import annotations
-
 import math
 import sys
 import threading
 from collections import Counter
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from weaviate.batch.payloads import Kind
-    from weaviate.batch.settings import BatchSettings
-    from weaviate.connect.connection import BaseConnection
+from weaviate.batch.payloads import Kind
+from weaviate.batch.settings import BatchSettings
+from weaviate.connect.connection import BaseConnection
 
 MAX_DYNAMIC_SIZE = 1000
 """The maximum number of items in a dynamically sized request, unless `batch_size` is larger."""

@@ -6,26 +6,20 @@ looked up before and after that request, because it can move at any time.
 https://github.com/weaviate/weaviate/blob/v1.37.14/usecases/objects/batch_references_add.go
 """
 
-from __future__ import annotations
-
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import reference_source
 from weaviate._server.catalog import misses_aliases, resolve_all
 from weaviate._server.error_texts import is_source_class_missing
+from weaviate.batch._engine.chunks import Chunk
 from weaviate.batch._engine.item_encoding import AS_JSON
+from weaviate.batch._engine.items import Item
+from weaviate.batch._engine.outcomes import Answer
+from weaviate.connect.base_connection import BaseConnection
 from weaviate.connect.encoding import encode_json
+from weaviate.connect.flow import Steps
 from weaviate.exceptions import WeaviateBaseError
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from weaviate.batch._engine.chunks import Chunk
-    from weaviate.batch._engine.items import Item
-    from weaviate.batch._engine.outcomes import Answer
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Steps
 
 
 def follow_aliases(

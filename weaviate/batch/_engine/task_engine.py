@@ -1,24 +1,19 @@
 """Asyncio tasks that send the items of a batch."""
 
-from __future__ import annotations
-
 import asyncio
+from collections.abc import Callable
 from contextlib import suppress
 from inspect import isawaitable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate.batch._engine.chunks import Result
 from weaviate.batch._engine.engine import Engine, results_of
 from weaviate.batch._engine.failures import arose_in_async_generator
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from weaviate.batch._engine.items import Item
-    from weaviate.batch._engine.senders import Sender
-    from weaviate.batch.payloads import Kind
-    from weaviate.connect.connection import AsyncConnection
-    from weaviate.types import JsonObject
+from weaviate.batch._engine.items import Item
+from weaviate.batch._engine.senders import Sender
+from weaviate.batch.payloads import Kind
+from weaviate.connect.connection import AsyncConnection
+from weaviate.types import JsonObject
 
 TURN_SECONDS = 0.005
 """A task that keeps adding items yields to the event loop after this many seconds."""

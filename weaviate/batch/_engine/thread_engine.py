@@ -1,26 +1,20 @@
 """The synchronous batch engine, which sends items in the caller's thread or in worker threads."""
 
-from __future__ import annotations
-
 import contextlib
 import queue
 import threading
+from collections.abc import Callable
 from contextvars import Context, copy_context
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from weaviate.batch._engine.chunks import Result
 from weaviate.batch._engine.engine import JOIN_SECONDS, Engine, results_of
+from weaviate.batch._engine.items import Item
 from weaviate.batch._engine.senders import without_thread_data
+from weaviate.batch.payloads import Kind
+from weaviate.connect.connection import Connection
 from weaviate.connect.transport import WAKE_SECONDS, short_waits
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from weaviate.batch._engine.items import Item
-    from weaviate.batch.payloads import Kind
-    from weaviate.connect.connection import Connection
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 IDLE_SECONDS = 10.0
 """A worker thread ends after this time without work."""

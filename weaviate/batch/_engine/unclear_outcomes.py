@@ -1,31 +1,23 @@
 """Batch requests with an unclear outcome: look up their items, and track the writes that may still arrive."""
 
-from __future__ import annotations
-
 import logging
 import math
 from collections import Counter
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, NamedTuple, cast
+from typing import Any, NamedTuple, cast
 
 from weaviate._core.arguments import property_name_of, target_of
 from weaviate._core.objects import vectors_of
 from weaviate._server.catalog import when_loaded
 from weaviate._server.objects import get_object, has_content, object_exists
 from weaviate._server.patience import may_be_stored
-from weaviate.connect.flow import Together
+from weaviate.batch._engine.items import Item
+from weaviate.connect.connection import BaseConnection
+from weaviate.connect.flow import Flow, Steps, Together
 from weaviate.connect.retry import SLOW_SECONDS, is_proxy_timeout
 from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError, WeaviateTimeoutError
-from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping, Sequence
-
-    from weaviate.batch._engine.items import Item
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow, Steps
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject, is_list
 
 type Source = tuple[str, str, str | None]
 

@@ -1,7 +1,5 @@
 """Send or report the last items of a `multiprocessing` worker. A forked worker ends without its `atexit` handlers."""
 
-from __future__ import annotations
-
 import atexit
 import os
 import sys

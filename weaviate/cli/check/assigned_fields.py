@@ -1,19 +1,13 @@
 """Find out if a program itself sets a field of a model, so that the field needs no property in a typed class."""
 
-from __future__ import annotations
-
 import ast
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Collection, Iterator
+from typing import NamedTuple
 
-from weaviate.cli.check.declared_types import argument, last_name
+from weaviate.cli.check.declared_types import DeclaredTypes, argument, last_name
 from weaviate.cli.check.known_values import Defined, Imported
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from weaviate.cli.check.declared_types import DeclaredTypes
-    from weaviate.cli.check.project_files import ParsedFile, Project, Scope
+from weaviate.cli.check.project_files import ParsedFile, Project, Scope
 
 _COMPUTED = "*"
 """Stands for the name of a field in code such as `setattr(hit, name, value)`."""

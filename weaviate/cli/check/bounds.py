@@ -1,14 +1,9 @@
 """Limits on the work of checking one file. Work is counted, not timed, so that every machine gives the same output."""
 
-from __future__ import annotations
-
+from collections.abc import Generator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Generator
 
 MOST_BYTES = 200_000_000
 """The maximum size of a file. Notebooks are large because of their outputs."""

@@ -1,15 +1,15 @@
 """Check all queries of a project, and print the findings."""
 
-from __future__ import annotations
-
 import ast
 import re
 import sys
 import warnings
+from argparse import Namespace
 from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import checked_class, vectorizers
@@ -17,29 +17,21 @@ from weaviate._core.python_schema import is_python_schema, load_python_schema
 from weaviate.cli.check.bounds import MOST_STEPS, TooMuchWorkError, counting_steps, spend
 from weaviate.cli.check.graphql_uses import MAY_NEED_GRAPHQL, graphql_uses
 from weaviate.cli.check.interpreter import Interpreter
+from weaviate.cli.check.known_values import Trace
 from weaviate.cli.check.long_blocks import LongBlocks
 from weaviate.cli.check.model_fields import ModelCheck
-from weaviate.cli.check.project_files import Project
+from weaviate.cli.check.project_files import ParsedFile, Project
 from weaviate.cli.check.query_calls import MAY_HAVE_QUERY, is_ours, is_wrong_on_purpose, query_kind
 from weaviate.cli.check.query_rules import ANY_CLASS, missing_name
 from weaviate.cli.check.replay import Judge, Replay, for_typed_class, replay_with_default
 from weaviate.cli.check.slow_sorts import SlowSorts
-from weaviate.cli.check.ways import Goal, all_ways, is_certain
+from weaviate.cli.check.ways import Goal, Way, all_ways, is_certain
 from weaviate.cli.connection_options import UsageError, connect, connection_of
 from weaviate.connect.json_source import json_object
 from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.validation import ServerClasses, read_server_classes
 from weaviate.migration.wanted_schema import listed_classes
-from weaviate.types import printable
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from weaviate.cli.check.known_values import Trace
-    from weaviate.cli.check.project_files import ParsedFile
-    from weaviate.cli.check.ways import Way
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, printable
 
 Place = tuple["ParsedFile", ast.Call]
 Finding = tuple["ParsedFile", int, str]

@@ -1,26 +1,19 @@
 """Read typed classes, pydantic models, dataclasses and attrs classes from their source. None of it is run."""
 
-from __future__ import annotations
-
 import ast
 import os
 import re
+from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from weaviate import classes as wv
-from weaviate.cli.check.declared_types import DeclaredAlias, Many, argument, last_name, unquoted
+from weaviate.classes.property import TypedProperty
+from weaviate.cli.check.declared_types import DeclaredAlias, DeclaredTypes, Many, argument, last_name, unquoted
 from weaviate.cli.check.known_values import Defined
-from weaviate.cli.check.project_files import body_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from weaviate.classes.property import TypedProperty
-    from weaviate.cli.check.declared_types import DeclaredTypes
-    from weaviate.cli.check.project_files import Scope
+from weaviate.cli.check.project_files import Scope, body_of
 
 _DECORATORS = frozenset({"dataclass", "define", "frozen", "mutable"})
 _PLAIN_BASES = frozenset({"ABC", "BaseModel", "Generic", "object"})

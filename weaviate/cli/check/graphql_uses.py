@@ -1,18 +1,12 @@
 """Find code that needs the server's GraphQL API by its syntax alone, without evaluating queries."""
 
-from __future__ import annotations
-
 import ast
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
+from weaviate.cli.check.project_files import ParsedFile, Project
 from weaviate.cli.check.query_calls import DOCUMENT
 from weaviate.exceptions import GraphQLRequiredError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from weaviate.cli.check.project_files import ParsedFile, Project
 
 MAY_NEED_GRAPHQL = re.compile(r"with_ask|v1/graphql")
 

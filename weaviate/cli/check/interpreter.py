@@ -6,11 +6,10 @@ statements of a long block are skipped in the same way, so that the time for a s
 queries.
 """
 
-from __future__ import annotations
-
 import ast
 import builtins
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from typing import Any
 
 from weaviate.cli.check import known_values as values
 from weaviate.cli.check.bounds import spend
@@ -24,20 +23,12 @@ from weaviate.cli.check.known_values import (
     is_unknown,
     snapshot,
 )
-from weaviate.cli.check.long_blocks import Gap
+from weaviate.cli.check.long_blocks import Gap, LongBlocks
 from weaviate.cli.check.name_lookup import Frame, NameLookup, decorators, parameter_defaults
-from weaviate.cli.check.project_files import SCOPES, body_of, bound_by, name_of
+from weaviate.cli.check.project_files import SCOPES, Project, Scope, body_of, bound_by, name_of
 from weaviate.cli.check.query_calls import SENDS, query_kind
-from weaviate.cli.check.ways import TooLongError
+from weaviate.cli.check.ways import TooLongError, Way
 from weaviate.types import is_list, is_list_or_tuple, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate.cli.check.long_blocks import LongBlocks
-    from weaviate.cli.check.project_files import Project, Scope
-    from weaviate.cli.check.ways import Way
-
 
 _MOST_STATEMENTS, _MOST_ITEMS, _MOST_CALLS = 20_000, 20, 5
 _PLAIN_DECORATORS = frozenset({"cache", "classmethod", "lru_cache", "staticmethod"})

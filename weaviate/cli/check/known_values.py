@@ -1,25 +1,20 @@
 """The values that static analysis finds in a program: plain Python values if known, and `Computed` if unknown."""
 
-from __future__ import annotations
-
 import ast
 import json
 import operator
 import re
 import textwrap
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from string import Formatter
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate.cli.check.bounds import STEP_LENGTH, spend
+from weaviate.cli.check.project_files import ParsedFile, Scope
 from weaviate.gql.selection import AdditionalProperties, LinkTo
 from weaviate.types import is_list, is_list_or_tuple, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping, Sequence
-
-    from weaviate.cli.check.project_files import ParsedFile, Scope
 
 HOLE = "\ue000"
 """The placeholder for an unknown value, or an unknown part of a string. It is a private-use Unicode character."""

@@ -1,24 +1,19 @@
 """Index long blocks of statements, so that checking a query evaluates only the statements that it depends on."""
 
-from __future__ import annotations
-
 import ast
 from bisect import bisect_left
 from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import islice
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate.cli.check.bounds import spend
 from weaviate.cli.check.known_values import READERS
 from weaviate.cli.check.project_files import EXITS, SCOPES, bound_by, name_of, own_nodes
 from weaviate.cli.check.query_calls import is_clause, query_kind
+from weaviate.cli.check.ways import Way
 from weaviate.types import is_list_or_tuple
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from weaviate.cli.check.ways import Way
 
 _LONG = 600
 """A block with more syntax nodes than this is long. That is about 50 lines."""

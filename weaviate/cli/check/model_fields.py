@@ -4,40 +4,33 @@ Field names are matched by the same functions that the client uses at run time. 
 that are rebuilt from the source.
 """
 
-from __future__ import annotations
-
 import ast
 import re
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import ABOUT, omit, properties_by_name
 from weaviate._core.hints import did_you_mean
 from weaviate._given.row_names import names_in_python, unknown_fields
 from weaviate._given.user_models import model_properties, properties_and_uuid
-from weaviate.classes.record import find_property, properties_of
+from weaviate.classes.record import Model, find_property, properties_of
 from weaviate.classes.result_classes import source_by_name
 from weaviate.classes.result_fields import Field
 from weaviate.cli.check.assigned_fields import AssignedFields
-from weaviate.cli.check.declared_classes import DeclaredClasses
+from weaviate.cli.check.declared_classes import DeclaredClasses, DeclaredField, DeclaredModel
 from weaviate.cli.check.declared_types import DeclaredQuery, DeclaredTypes, Dump, Many, argument, last_name
 from weaviate.cli.check.known_values import Defined
+from weaviate.cli.check.project_files import ParsedFile, Project, Scope
 from weaviate.cli.check.vector_names import in_call, unknown_vectors
 from weaviate.exceptions import QueryTypeError
 from weaviate.files.options.import_request import ImportRequest
 from weaviate.files.plan.row_edits import RowEdits
+from weaviate.files.sources import FileOptions
 from weaviate.files.values.column_names import ColumnNames
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator, Mapping
-
-    from weaviate.classes.record import Model
-    from weaviate.cli.check.declared_classes import DeclaredField, DeclaredModel
-    from weaviate.cli.check.project_files import ParsedFile, Project, Scope
-    from weaviate.files.sources import FileOptions
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _MAY_HAVE_USE = re.compile(
     r"\binto\b[\s\\]*\(|data_object|(?:import|update)_objects|model_dump|model_validate|from_orm"

@@ -1,19 +1,14 @@
 """Resolve names from other scopes, attributes and imports. A value is known only if exactly one place sets it."""
 
-from __future__ import annotations
-
 import ast
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate.cli.check.known_values import Defined, Imported, computed, is_unfinished, is_unknown
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from weaviate.cli.check.long_blocks import Gap
-    from weaviate.cli.check.project_files import Project, Scope
-    from weaviate.cli.check.ways import Way
+from weaviate.cli.check.long_blocks import Gap
+from weaviate.cli.check.project_files import Project, Scope
+from weaviate.cli.check.ways import Way
 
 
 @dataclass

@@ -1,26 +1,21 @@
 """Find and parse the Python files and notebooks of a project, and index their scopes."""
 
-from __future__ import annotations
-
 import ast
 import os
 import re
 from bisect import bisect_left
 from collections import defaultdict
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cache, cached_property
 from importlib.util import decode_source
 from itertools import islice
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import orjson
 
 from weaviate.cli.check.bounds import MOST_BYTES, MOST_CHARACTERS, MOST_NODES
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
 
 SCOPES = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef, ast.Lambda)
 EXITS = (ast.Return, ast.Raise, ast.Continue, ast.Break)

@@ -1,20 +1,14 @@
 """Distinguish calls that start a Weaviate query from calls of other libraries, such as `request.query.get("page")`."""
 
-from __future__ import annotations
-
 import ast
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
+from weaviate.cli.check.known_values import Trace
+from weaviate.cli.check.project_files import ParsedFile
 from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.get import GetBuilder
 from weaviate.types import is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate.cli.check.known_values import Trace
-    from weaviate.cli.check.project_files import ParsedFile
 
 TYPED_SENDS = frozenset({"count", "first", "page"})
 """The methods that send only a query for the objects of a typed class."""

@@ -1,11 +1,10 @@
 """Check rules that the builders and the GraphQL schema miss: for cursors, prompts, vectors and computed class names."""
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING, Any
+from collections.abc import Collection, Iterator, Mapping
+from typing import Any
 
-from graphql import value_from_ast_untyped
+from graphql import DocumentNode, FieldNode, value_from_ast_untyped
 
 from weaviate._core.definitions import properties_by_name
 from weaviate.cli.check.vector_names import in_searches, unknown_vectors
@@ -13,14 +12,7 @@ from weaviate.gql.document import fields_of
 from weaviate.gql.selection import ALL_PROPERTIES
 from weaviate.gql.validation import argument_errors, class_fields, no_property
 from weaviate.search.generative import prompt_properties
-from weaviate.types import is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Mapping
-
-    from graphql.language import DocumentNode, FieldNode
-
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_object
 
 ANY_CLASS = "the schema has"
 CURSOR_CONFLICT = "after can't be combined with "

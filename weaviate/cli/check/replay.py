@@ -6,12 +6,13 @@ import inspect
 import re
 import warnings
 from annotationlib import Format, get_annotations
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache
 from itertools import combinations, count
 from typing import TYPE_CHECKING, Any
 
-from graphql import GraphQLError
+from graphql import DocumentNode, GraphQLError
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import omit
@@ -20,6 +21,7 @@ from weaviate._query.class_request import merged_roots
 from weaviate._query.search_depth import depth_searches
 from weaviate.cli.check.bounds import spend
 from weaviate.cli.check.known_values import HOLE, BuilderCall, Computed, Trace, computed, is_known, is_unknown
+from weaviate.cli.check.project_files import Project
 from weaviate.cli.check.query_calls import SENDS, TYPED_SENDS
 from weaviate.cli.check.query_rules import CURSOR_CONFLICT, cursor_errors, missing_name, name_errors
 from weaviate.connect.repeatable import STRING_OR_COMMENT
@@ -30,7 +32,7 @@ from weaviate.gql.document import print_node
 from weaviate.gql.execute import QueryText
 from weaviate.gql.get import GetBuilder
 from weaviate.gql.multi_get import MultiGetBuilder
-from weaviate.gql.validation import without_depths
+from weaviate.gql.validation import ServerClasses, without_depths
 from weaviate.gql.where import VALUE_KEYS
 from weaviate.search.graphql_errors import is_unknown_class
 from weaviate.search.introspection import is_introspection
@@ -38,13 +40,7 @@ from weaviate.search.translation import Translation
 from weaviate.types import is_list_or_tuple, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator, Sequence
-
-    from graphql import DocumentNode
-
-    from weaviate.cli.check.project_files import Project
     from weaviate.gql.argument_checker import Where
-    from weaviate.gql.validation import ServerClasses
 
 _ERRORS = (WeaviateBaseError, GraphQLError, KeyError, TypeError, ValueError)
 _ABOUT_A_NAME = re.compile("Cannot query field|Unknown (argument|type)|is not defined|has no (property|key)")

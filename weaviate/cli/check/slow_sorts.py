@@ -3,26 +3,23 @@
 from __future__ import annotations
 
 import ast
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import release_numbers
-from weaviate._query.class_request import merged_roots
+from weaviate._query.class_request import ClassRequest, merged_roots
 from weaviate._query.conditions import property_of, sort_key
 from weaviate._query.staged_query import INVALID_QUERY
 from weaviate._query.workarounds.sorts import AscendingSort
 from weaviate.cli.check.known_values import BuilderCall, Trace, is_known
+from weaviate.cli.check.project_files import ParsedFile, Project, Scope
 from weaviate.cli.check.query_calls import SENDS
-from weaviate.cli.check.replay import class_argument, replay_with_default
+from weaviate.cli.check.replay import Judge, class_argument, replay_with_default
+from weaviate.cli.check.ways import Way
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from weaviate._query.class_request import ClassRequest
     from weaviate.cli.check.model_fields import ModelCheck
-    from weaviate.cli.check.project_files import ParsedFile, Project, Scope
-    from weaviate.cli.check.replay import Judge
-    from weaviate.cli.check.ways import Way
 
 _NOTE = (
     "the ascending sort by {}.{} makes the server read every match, which is slow in a large class. {} "

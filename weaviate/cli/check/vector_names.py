@@ -1,25 +1,17 @@
 """Find the names of vectors that a class does not have: in searches, writes, exports and typed selections."""
 
-from __future__ import annotations
-
 import ast
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable, Iterator
+from typing import Any
 
-from graphql import value_from_ast_untyped
+from graphql import FieldNode, value_from_ast_untyped
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import UNNAMED, section, vectors_by_name
 from weaviate._core.hints import did_you_mean
 from weaviate.cli.check.declared_types import argument, last_name
 from weaviate.gql.searches import SEARCHES
-from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from graphql.language import FieldNode
-
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list, is_object
 
 _KEYWORD_ONLY = 99
 _CALLS = {

@@ -1,21 +1,13 @@
 """Enumerate the execution paths (ways) through the branches around a query, and decide which errors are certain."""
 
-from __future__ import annotations
-
 import ast
+from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from weaviate.cli.check.bounds import spend
-from weaviate.cli.check.known_values import causes_of
-from weaviate.cli.check.project_files import EXITS, name_of
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
-
-    from weaviate.cli.check.known_values import Cause, Trace
-    from weaviate.cli.check.project_files import ParsedFile
+from weaviate.cli.check.known_values import Cause, Trace, causes_of
+from weaviate.cli.check.project_files import EXITS, ParsedFile, name_of
 
 type Branch = tuple[Hashable, bool]
 """One side of a condition: the key of the condition, and its result."""

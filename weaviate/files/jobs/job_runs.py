@@ -4,32 +4,31 @@ from __future__ import annotations
 
 import logging
 import sys
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, TypeVar
 
 from weaviate._gaps.index_flush import hurried_connection
 from weaviate._gaps.index_gaps import checking_connection
+from weaviate._scan.object_reader import WriteTargets
 from weaviate._server.patience import Patience
+from weaviate.batch._engine.thread_engine import ThreadEngine
+from weaviate.batch.results import ImportResult, UpdateResult
+from weaviate.connect.connection import Connection
 from weaviate.connect.flow import BackgroundThreads, Flow
 from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
 from weaviate.files.jobs.missing_objects import missing_objects_of
 from weaviate.files.jobs.waiting import ThreadWaiting, cleaning_up, reads_files
+from weaviate.files.options.import_request import UpdateArguments
+from weaviate.files.steps.destination import ReadPart
 from weaviate.files.steps.key_spellings import read_ahead
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from weaviate._scan.object_reader import WriteTargets
-    from weaviate.batch._engine.thread_engine import ThreadEngine
-    from weaviate.batch.results import ImportResult, UpdateResult
-    from weaviate.connect.connection import Connection
     from weaviate.files.jobs.bulk_import import BulkImport
     from weaviate.files.jobs.bulk_update import BulkUpdate
     from weaviate.files.jobs.row_import import RowImport
-    from weaviate.files.options.import_request import UpdateArguments
     from weaviate.files.sinks.lanes import Lane
-    from weaviate.files.steps.destination import ReadPart
 
 T = TypeVar("T")
 

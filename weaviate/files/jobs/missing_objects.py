@@ -1,8 +1,7 @@
 """`delete_missing`: after an import or an upsert, deletes the objects of a scope that its source lacks."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from typing import Any
 
 from weaviate._core.arguments import batched, count_text
 from weaviate._core.uuids import CONTENT, PackedUuids
@@ -14,16 +13,12 @@ from weaviate._server.catalog import look_up_class
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._server.patience import Patience
 from weaviate._write.write import way_to_accept
+from weaviate.batch.results import FailedItem
+from weaviate.connect.flow import Flow
 from weaviate.connect.transport import extend_message
 from weaviate.exceptions import BatchError, WeaviateBaseError, WriteRefusedError
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate.batch.results import FailedItem
-    from weaviate.connect.flow import Flow
-    from weaviate.files.steps.job_context import JobContext
-    from weaviate.types import JsonObject
+from weaviate.files.steps.job_context import JobContext
+from weaviate.types import JsonObject
 
 _UUIDS_PER_REQUEST = 1000
 

@@ -4,20 +4,18 @@ from __future__ import annotations
 
 import asyncio
 import time
+from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import AbstractContextManager, nullcontext, suppress
 from typing import TYPE_CHECKING
 
 from weaviate.connect.flow import finish_in_thread
-from weaviate.files.rows import is_batch
+from weaviate.files.rows import Part, is_batch
 from weaviate.files.sources.object_source import ObjectSource
 from weaviate.files.sources.row_groups import RowGroups
 from weaviate.files.sources.table_sources import is_arrow
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Callable, Iterator
-
     from weaviate.files.jobs.row_import import RowImport
-    from weaviate.files.rows import Part
 
 
 _READ_SECONDS = 0.005

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import AsyncIterable, Callable, Iterable, Iterator, Mapping, Sequence
+from os import PathLike
 from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias, TypedDict
 
 from weaviate._server.embed import Embed
 from weaviate.types import ArrayLike, VectorInput
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterable, Iterable, Iterator
-    from os import PathLike
-
     from weaviate.classes.property_paths import Selectable
 
 

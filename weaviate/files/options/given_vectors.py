@@ -1,25 +1,18 @@
 """Vectors that the user passes beside the rows, as in `import_objects(chunks, Chunk, vector=embeddings)`."""
 
-from __future__ import annotations
-
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from numbers import Number
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from weaviate._core.arguments import DEFAULT_VECTOR, type_name
 from weaviate._core.definitions import UNNAMED, vectors_by_name
 from weaviate._core.hints import describe_vectors
 from weaviate._core.objects import vectors_in
 from weaviate._core.uuids import is_blank
+from weaviate._server.declared_vectors import DeclaredVector
 from weaviate._server.embed import Embed, text_name
 from weaviate.files.values.column_names import ColumnFinder
-from weaviate.types import is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from weaviate._server.declared_vectors import DeclaredVector
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_mapping
 
 
 class GivenVectors:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from difflib import get_close_matches
 from functools import lru_cache
@@ -21,25 +21,21 @@ from weaviate._core.arguments import (
 from weaviate._core.definitions import NAMED_VECTOR
 from weaviate._core.uuids import CONTENT, is_uuid
 from weaviate._given.typed_objects import typed_object
+from weaviate._server.declared_vectors import DeclaredClass
 from weaviate._server.embed import text_names
+from weaviate._write.write import Kind
+from weaviate.batch.settings import BatchSettings
 from weaviate.files.import_report import ROW_ERRORS, FileError, Note
-from weaviate.files.options import FileOptions
+from weaviate.files.options import FileOptions, IfExists, UuidSource, VectorSource
 from weaviate.files.options.given_vectors import GivenVectors
 from weaviate.files.values.column_names import KEPT_ID, UUID_COLUMN, ColumnRoles, CompoundKey, PropertyKey, typed_column
 from weaviate.files.values.date_formats import is_date_format
-from weaviate.types import TypedClass, is_list_or_tuple, is_mapping
+from weaviate.types import ClassName, TypedClass, is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
-
     from weaviate._given.row_names import RowNames
-    from weaviate._server.declared_vectors import DeclaredClass
-    from weaviate._write.write import Kind
-    from weaviate.batch.settings import BatchSettings
     from weaviate.classes.expressions import Selectable
     from weaviate.classes.record import Model
-    from weaviate.files.options import IfExists, UuidSource, VectorSource
-    from weaviate.types import ClassName
 
 _IMPORT_ARGUMENTS = (
     "uuid",

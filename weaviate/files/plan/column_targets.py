@@ -1,9 +1,7 @@
 """Decides where the values of a column are stored: in a property, the uuid or a vector, or nowhere."""
 
-from __future__ import annotations
-
 import math
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import ABOUT, NAMED_VECTOR, WAS_EMPTY, data_type_of, has_only_default_vector
@@ -12,12 +10,10 @@ from weaviate._given.computed_fields import takes_computed
 from weaviate.files.options.import_request import lacks_kept_id
 from weaviate.files.plan.import_plan import ASSIGNED, MIXED, ImportPlan, Target
 from weaviate.files.values.cell_formats import has_numbers_as_strings
+from weaviate.files.values.cell_survey import CellSurvey
 from weaviate.files.values.column_names import ALL_NAMED, KEPT_ID, UUID_COLUMN, UUID_NAMES, is_pandas_index, is_unnamed
 from weaviate.files.values.conversions import DATABASE_NULL, TEXT_TYPES, VECTOR, named_vectors
 from weaviate.types import is_list_or_tuple, is_mapping
-
-if TYPE_CHECKING:
-    from weaviate.files.values.cell_survey import CellSurvey
 
 
 def find_targets(plan: ImportPlan, name: str) -> list[Target]:

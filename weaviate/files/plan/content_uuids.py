@@ -4,24 +4,18 @@ A row is also looked up under the uuids that it may have got earlier: from the c
 and with other spellings of whole numbers. One empty cell makes pandas turn 1 into 1.0.
 """
 
-from __future__ import annotations
-
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import islice, product
-from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import PROPERTY_NAME
 from weaviate._core.definitions import ABOUT, omit
 from weaviate._core.uuids import derived_uuid
 from weaviate.connect.encoding import encode_json
+from weaviate.files.plan.import_plan import ImportPlan
 from weaviate.files.rows import FLOATS
 from weaviate.files.values.cell_formats import LARGEST_INT, ShownCell
 from weaviate.files.values.column_names import EXTRA_COLUMN, name_key, property_name
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-
-    from weaviate.files.plan.import_plan import ImportPlan
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 
 class ContentUuids:

@@ -4,23 +4,17 @@ A format holds for a whole column. If the cells fit two formats, a new column st
 property stops the import before its first write.
 """
 
-from __future__ import annotations
-
+from collections.abc import Callable, Collection, Sequence
 from functools import partial
-from typing import TYPE_CHECKING
 
 from weaviate.files.import_report import FileError, Note
+from weaviate.files.options.import_request import ImportRequest
+from weaviate.files.rows import Layout
 from weaviate.files.values.cell_formats import UnclearNumberError, decimal_mark, read_float, read_int
+from weaviate.files.values.cell_survey import CellSurvey
 from weaviate.files.values.conversions import Notation, shortened
 from weaviate.files.values.date_formats import DateShape, order_of_format, short_year_advice
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Sequence
-
-    from weaviate.files.options.import_request import ImportRequest
-    from weaviate.files.rows import Layout
-    from weaviate.files.values.cell_survey import CellSurvey
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 DETECTED = "Numbers, detected in a file. "
 """The start of the description of a property whose column has proved numbers. The currency sign follows, if any."""

@@ -1,31 +1,26 @@
 """Surveys the columns of a source, and makes the plans of an import or an update. It does no I/O."""
 
-from __future__ import annotations
-
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.definitions import ABOUT, data_type_of, has_tenants, omit, properties_by_name
 from weaviate._core.uuids import is_uuid
+from weaviate._server.catalog import ClassLookUp
+from weaviate.files.options.import_request import ImportRequest
 from weaviate.files.plan.column_targets import find_targets, property_target
 from weaviate.files.plan.formats import ColumnFormats
 from weaviate.files.plan.import_plan import ImportPlan, was_empty
 from weaviate.files.plan.row_edits import RowEdits
+from weaviate.files.rows import Layout, Survey
 from weaviate.files.values.cell_survey import CellSurvey
 from weaviate.files.values.column_names import UUID_COLUMN, ColumnFinder, ColumnNames
 from weaviate.files.values.column_survey import ColumnSurvey, survey_rows
 from weaviate.files.values.conversions import DATABASE_NULL, NUMBER_TYPES, TEXT_TYPES
 from weaviate.files.values.type_inference import ValueType
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Sequence
-
-    from weaviate._server.catalog import ClassLookUp
-    from weaviate.files.options.import_request import ImportRequest
-    from weaviate.files.rows import Layout, Survey
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _MAY_HOLD_STRINGS = frozenset({"text", "string", "text[]", "string[]", "object", "object[]"})
 

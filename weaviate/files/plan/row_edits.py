@@ -1,21 +1,13 @@
 """Edits rows before a plan reads them: moves nested values into columns of their own, and applies `null=`."""
 
-from __future__ import annotations
-
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from weaviate.files.rows import Survey
-from weaviate.files.values.column_survey import ColumnSurvey, survey_rows
-from weaviate.types import is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping, Sequence
-
-    from weaviate.files.rows import Part
-    from weaviate.files.values.column_survey import Columns
-    from weaviate.types import JsonObject
+from weaviate.files.rows import Part, Survey
+from weaviate.files.values.column_survey import Columns, ColumnSurvey, survey_rows
+from weaviate.types import JsonObject, is_mapping
 
 
 class RowEdits:

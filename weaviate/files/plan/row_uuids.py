@@ -1,10 +1,9 @@
 """Gives each row its uuid: from its key, from its content, or a random uuid."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
+from typing import Any, NamedTuple, Protocol
 from uuid import UUID
 
 from weaviate._core.arguments import compound_key, get_valid_uuid
@@ -12,18 +11,11 @@ from weaviate._core.definitions import ABOUT, data_type_of, omit
 from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
 from weaviate.files.import_report import FileError
 from weaviate.files.plan.content_uuids import ContentUuids, NumberSpellings, listed_in_other_spelling
-from weaviate.files.plan.import_plan import ASSIGNED
-from weaviate.files.rows import SAVED_ID
+from weaviate.files.plan.import_plan import ASSIGNED, ImportPlan
+from weaviate.files.rows import SAVED_ID, Part
 from weaviate.files.values.cell_formats import ShownCell, check_key_digits
-from weaviate.files.values.conversions import DATABASE_NULL, NULLS, TEXT_TYPES
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping, Sequence
-
-    from weaviate.files.plan.import_plan import ImportPlan
-    from weaviate.files.rows import Part
-    from weaviate.files.values.conversions import Reader
-    from weaviate.types import JsonObject
+from weaviate.files.values.conversions import DATABASE_NULL, NULLS, TEXT_TYPES, Reader
+from weaviate.types import JsonObject
 
 KEY_ADVICE = 'add the key or column id, or name another with uuid="isbn" (--uuid isbn)'
 

@@ -3,20 +3,13 @@
 `sources/table_layout.py` finds the layout. These checks come after the survey, when the columns have their properties.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 from weaviate.files.import_report import FileError
-from weaviate.files.rows import ROWS_UNDER_IDS, WHOLE
+from weaviate.files.plan.import_plan import ImportPlan
+from weaviate.files.rows import ROWS_UNDER_IDS, WHOLE, Header
 from weaviate.files.values.column_names import SHOWN_NAMES, check_names, is_unnamed, is_year
 from weaviate.files.values.conversions import NUMBER_TYPES, shortened
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from weaviate.files.plan.import_plan import ImportPlan
-    from weaviate.files.rows import Header
 
 _NAMES_IN_A_HEADER = 10
 """A line is a header if at most one in this many of its cells is no valid name. Few texts don't show that."""

@@ -9,12 +9,11 @@ Lanes overtake each other, so in an upsert a row may arrive before the earlier r
 then holds it until all earlier rows are finished, and sends it once more.
 """
 
-from __future__ import annotations
-
 import math
+from collections.abc import Callable, Generator, Iterable
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from weaviate._gaps.index_ledger import IndexLedger
 from weaviate._objects.kept_vectors import ReadRefusedError
@@ -26,14 +25,10 @@ from weaviate.batch.results import FailedItem
 from weaviate.connect.flow import Pause, Steps
 from weaviate.exceptions import UnauthorizedException, WeaviateBaseError, WriteRefusedError
 from weaviate.files.import_report import ROW_ERRORS
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Generator, Iterable
-
-    from weaviate.files.options.import_request import UpdateArguments
-    from weaviate.files.sinks.patches import Change, Patches
-    from weaviate.files.steps.stored_changes import StoredChanges
-    from weaviate.types import JsonObject
+from weaviate.files.options.import_request import UpdateArguments
+from weaviate.files.sinks.patches import Change, Patches
+from weaviate.files.steps.stored_changes import StoredChanges
+from weaviate.types import JsonObject
 
 type _Outcome = Literal["created", "updated", "unchanged"] | _Failure
 

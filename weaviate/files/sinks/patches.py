@@ -2,21 +2,26 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import omit, section
-from weaviate._core.objects import vector_argument, vectors_of
+from weaviate._core.objects import ExtraRow, vector_argument, vectors_of
 from weaviate._given.object_kinds import traits_of
-from weaviate._given.typed_objects import model_of
+from weaviate._given.typed_objects import Sent, model_of
 from weaviate._objects import objects
 from weaviate._objects.expired_objects import ExpiredObjectError, ExpiringClass
+from weaviate._objects.kept_vectors import KeptVectors
 from weaviate._server.catalog import ClassNotLoadedError
 from weaviate._server.error_texts import EXISTS, is_tenant_missing
+from weaviate._write.write import Kind, Target
+from weaviate.classes.record import Model
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
+from weaviate.connect.flow import Flow
 from weaviate.connect.operations import Operation, expect
 from weaviate.connect.transport import Response
 from weaviate.exceptions import (
@@ -25,19 +30,11 @@ from weaviate.exceptions import (
     UnexpectedStatusCodeException,
     WeaviateBaseError,
 )
+from weaviate.files.options.import_request import ImportRequest
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Mapping, Sequence
-
-    from weaviate._core.objects import ExtraRow
-    from weaviate._given.typed_objects import Sent
-    from weaviate._objects.kept_vectors import KeptVectors
-    from weaviate._write.write import Kind, Target
-    from weaviate.classes.record import Model
     from weaviate.classes.record_writes import Patch
-    from weaviate.connect.flow import Flow
-    from weaviate.files.options.import_request import ImportRequest
-    from weaviate.types import JsonObject
 
 
 class Change(NamedTuple):

@@ -1,36 +1,29 @@
 """The sink of an import: puts objects into the queue of a batch engine, and traces each failure back to its row."""
 
-from __future__ import annotations
-
 import pickle
 from array import array
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
 from tempfile import SpooledTemporaryFile
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from weaviate._core.arguments import batched, beacon_of, target_of
 from weaviate._core.error_causes import Cause, cause_of
 from weaviate._core.hints import describe_vectors, is_about_vector_names, with_advice
 from weaviate._core.objects import links_of
 from weaviate._given.typed_checks import check_declared
-from weaviate._given.typed_objects import model_of
+from weaviate._given.typed_objects import Sent, model_of
 from weaviate._objects.late_references import Linked, Unlinked, is_batch_enough, link_before_batch
-from weaviate.batch._engine.item_encoding import beacon_uuids, encode_object, encode_reference
+from weaviate.batch._engine.engine import Engine
+from weaviate.batch._engine.item_encoding import Form, beacon_uuids, encode_object, encode_reference
 from weaviate.batch._engine.senders import Sender
 from weaviate.batch.payloads import item_of
 from weaviate.batch.results import FailedItem
+from weaviate.connect.flow import Flow
 from weaviate.files.import_report import ROW_ERRORS
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
-
-    from weaviate._given.typed_objects import Sent
-    from weaviate.batch._engine.engine import Engine
-    from weaviate.batch._engine.item_encoding import Form
-    from weaviate.connect.flow import Flow
-    from weaviate.files.options.import_request import ImportRequest
-    from weaviate.types import JsonObject
+from weaviate.files.options.import_request import ImportRequest
+from weaviate.types import JsonObject
 
 LINKED_ROWS = 2000
 """A round ends, and its cross-references are sent, once this many rows were stored without them."""

@@ -1,11 +1,12 @@
 """Chooses the source for the input of an import or an update. It imports each module that has an `@opener`."""
 
-from __future__ import annotations
-
+from collections.abc import Collection
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate.files.import_report import FileError
+from weaviate.files.options import FileOptions
+from weaviate.files.options.import_request import ImportRequest
 from weaviate.files.sources import table_sources  # noqa: F401 # pyright: ignore[reportUnusedImport]
 from weaviate.files.sources.base_source import OPENERS, Source
 from weaviate.files.sources.exported_schema import has_classes, read_classes, schema_path
@@ -13,12 +14,6 @@ from weaviate.files.sources.file_sources import SheetSource, open_text
 from weaviate.files.sources.input_bytes import STANDARD_INPUT
 from weaviate.files.sources.object_source import ObjectSource
 from weaviate.files.sources.table_sources import ParquetSource
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from weaviate.files.options import FileOptions
-    from weaviate.files.options.import_request import ImportRequest
 
 _ENDINGS = {
     **dict.fromkeys([".csv", ".tsv", ".tab"], "csv"),

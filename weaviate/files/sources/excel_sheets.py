@@ -1,28 +1,22 @@
 """Reads a sheet of an Excel file (.xlsx)."""
 
-from __future__ import annotations
-
 import datetime
 import re
 import zlib
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import closing, suppress
 from itertools import islice
 from pathlib import Path
-from typing import IO, TYPE_CHECKING, Any, NamedTuple
+from typing import IO, Any, NamedTuple
 from zipfile import BadZipFile, ZipFile
 
 from weaviate._core.imports import optional_package
 from weaviate.files.import_report import FileError, Note
-from weaviate.files.rows import Header
+from weaviate.files.options import FileOptions
+from weaviate.files.rows import Header, Line
 from weaviate.files.sources.table_layout import TITLE_ROWS, count_known, find_header, selects_from, without_group_labels
 from weaviate.files.values.cell_formats import ShownCell, TypedCell, shown_cell
 from weaviate.files.values.column_names import listed_names, spelling_key
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Mapping, Sequence
-
-    from weaviate.files.options import FileOptions
-    from weaviate.files.rows import Line
 
 LARGEST_SHEET = 2**32
 """The maximum size of an uncompressed sheet, in bytes."""

@@ -1,7 +1,5 @@
 """Opens files and standard input, as bytes or as text."""
 
-from __future__ import annotations
-
 import gzip
 import io
 import json
@@ -12,17 +10,15 @@ import sys
 import threading
 import time
 import zlib
+from collections.abc import Iterator
 from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
 from queue import Empty, Queue
-from typing import TYPE_CHECKING, Any, Self, cast
+from typing import Any, Self, cast
 
 from weaviate.connect.flow import take_from
 from weaviate.files.import_report import FileError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 type Bytes = io.BufferedReader | gzip.GzipFile
 

@@ -1,10 +1,9 @@
 """Groups objects that arrive one at a time. The overhead of each part is about the time for two rows."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Iterable, Iterator
 from datetime import date, datetime
 from time import monotonic
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from uuid import UUID
 
 from weaviate._given.typed_objects import Sent
@@ -12,11 +11,7 @@ from weaviate.files.options.import_request import ImportRequest, refers_to_itsel
 from weaviate.files.rows import PART_BYTES, PART_ROWS, Part, detached, is_batch, is_plain_row, size_of
 from weaviate.files.values.formula_escapes import restored
 from weaviate.files.values.table_cells import PLAIN_TYPES, from_database, references
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator
-
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _IMMUTABLE = PLAIN_TYPES | {date, datetime, UUID}
 

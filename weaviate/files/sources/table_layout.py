@@ -3,13 +3,12 @@
 Only titles and repeats of the header are skipped unasked. `plan/table_checks.py` refuses what remains in doubt.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from math import isclose
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.hints import did_you_mean
 from weaviate._core.uuids import is_uuid
@@ -18,10 +17,6 @@ from weaviate.files.rows import Header, Line
 from weaviate.files.values.cell_formats import looks_like_value, read_float, split_amount
 from weaviate.files.values.column_names import ColumnFinder, is_unnamed, listed_names, name_key, spelling_key
 from weaviate.files.values.conversions import NO_VALUES, NULLS
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-
 
 _TITLE_WIDTH = 3
 """In a table with at least this many columns, a line with only one non-empty cell is a title and not a header."""

@@ -5,24 +5,22 @@ The model runs in batches, and in the caller's thread, because the tokenizers of
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._core.definitions import expiry_filter, properties_by_name, section
 from weaviate._core.objects import vectors_of
-from weaviate._server.declared_vectors import with_vector
+from weaviate._server.declared_vectors import DeclaredClass, DeclaredVector, with_vector
 from weaviate._server.error_texts import is_tenant_missing
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import ROW_ERRORS
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from weaviate._server.declared_vectors import DeclaredClass, DeclaredVector
-    from weaviate.connect.flow import Flow
     from weaviate.files.sinks.patches import Change, Patches
     from weaviate.files.steps.job_context import JobContext
-    from weaviate.types import JsonObject
 
 
 class _Outcome(NamedTuple):

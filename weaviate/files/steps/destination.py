@@ -1,28 +1,23 @@
 """The class and tenant that rows go to, and the chunks of converted rows that the steps pass on."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from itertools import compress
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.definitions import ABOUT
 from weaviate._core.objects import vector_argument, vectors_in
 from weaviate._core.uuids import derived_uuid
 from weaviate._server.catalog import look_up_class
 from weaviate.batch.results import FailedItem
+from weaviate.connect.flow import Flow
+from weaviate.files.plan.import_plan import ImportPlan
+from weaviate.files.plan.plan_maker import PlanMaker
 from weaviate.files.plan.row_reader import Entry, RowReader
+from weaviate.files.plan.row_uuids import Spellings
 from weaviate.files.rows import ASSIGNED_ID, Part, detached
 from weaviate.types import JsonObject, is_mapping, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Mapping, Sequence
-
-    from weaviate.connect.flow import Flow
-    from weaviate.files.plan.import_plan import ImportPlan
-    from weaviate.files.plan.plan_maker import PlanMaker
-    from weaviate.files.plan.row_uuids import Spellings
 
 
 class Destination:

@@ -1,11 +1,9 @@
 """Keep the rows of an import searchable: after an earlier run was killed, and if the server crashes."""
 
-from __future__ import annotations
-
 import logging
 from collections import defaultdict
+from collections.abc import Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import count_text, get_vector
 from weaviate._core.definitions import has_places, vectorizers
@@ -14,18 +12,14 @@ from weaviate._core.uuids import PackedUuids
 from weaviate._gaps.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, log_gaps, repair_call
 from weaviate._gaps.index_ledger import IndexLedger
 from weaviate._gaps.index_queue import UnconfirmedGapsError
+from weaviate.batch._engine.cut_writes import CutWrites
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.rows import PART_ROWS
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate.batch._engine.cut_writes import CutWrites
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.files.steps.destination import Destination, ReadPart
-    from weaviate.files.steps.job_context import JobContext
-    from weaviate.types import JsonObject
+from weaviate.files.steps.destination import Destination, ReadPart
+from weaviate.files.steps.job_context import JobContext
+from weaviate.types import JsonObject
 
 _ONE_SEARCH = 1000
 """The most skipped rows that one search can show to be indexed."""

@@ -1,35 +1,28 @@
 """Holds converted rows back until the functions of `Embed` have computed their vectors, in batches."""
 
-from __future__ import annotations
-
 import math
 from collections import deque
+from collections.abc import Callable, Iterator
 from itertools import islice
 from operator import itemgetter
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import UNNAMED, multi_vector_names
 from weaviate._core.objects import vectors_in
 from weaviate._given.typed_objects import typed_object
 from weaviate._server.declared_vectors import NO_VECTOR
-from weaviate._server.embed import call_model, joined_text, single_embeds, text_name
+from weaviate._server.embed import Embed, call_model, joined_text, single_embeds, text_name
 from weaviate.batch._engine.sizing import Pacer
-from weaviate.connect.flow import Pause
+from weaviate.connect.flow import Flow, Pause
 from weaviate.files.import_report import Note
 from weaviate.files.options.given_vectors import text_column
+from weaviate.files.plan.row_reader import RowReader
+from weaviate.files.steps.destination import ReadPart
+from weaviate.files.steps.job_context import JobContext
 from weaviate.files.steps.reused_vectors import VectorReuse, drop_unnamed_columns
+from weaviate.files.steps.row_counter import RowCounter
 from weaviate.types import is_list_or_tuple
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from weaviate._server.embed import Embed
-    from weaviate.connect.flow import Flow
-    from weaviate.files.plan.row_reader import RowReader
-    from weaviate.files.steps.destination import ReadPart
-    from weaviate.files.steps.job_context import JobContext
-    from weaviate.files.steps.row_counter import RowCounter
 
 _DRY_RUN_VECTOR = [0.0]
 """Stands for each vector in a dry run, so that its row counts as a change."""

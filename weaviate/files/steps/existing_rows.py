@@ -4,30 +4,23 @@ An import stores an object without its references if a target is still missing, 
 that, the object looks finished to a repetition.
 """
 
-from __future__ import annotations
-
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from itertools import compress
-from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import beacon_of
 from weaviate._core.definitions import section
 from weaviate._core.objects import links_of
 from weaviate._given.typed_objects import typed_object
 from weaviate._objects.late_references import has_stand_ins
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import ROW_ERRORS, CompactCounter, Note
-from weaviate.files.steps.job_context import Step
+from weaviate.files.steps.destination import Destination, ReadPart
+from weaviate.files.steps.job_context import JobContext, Step
+from weaviate.types import JsonObject
 from weaviate.warnings import warn_caller
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-
-    from weaviate.connect.flow import Flow
-    from weaviate.files.steps.destination import Destination, ReadPart
-    from weaviate.files.steps.job_context import JobContext
-    from weaviate.types import JsonObject
 
 
 class ExistingRows(Step):

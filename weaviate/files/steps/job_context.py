@@ -1,10 +1,9 @@
 """The shared state of the steps of an import or an update: the arguments, the destinations, look-ups, and notes."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
+from collections.abc import Callable
 from dataclasses import KW_ONLY, dataclass, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.uuids import CONTENT
@@ -12,19 +11,15 @@ from weaviate._given.typed_objects import model_of
 from weaviate._given.user_models import row_names
 from weaviate._server.catalog import ClassLookUp, ClassReads
 from weaviate._write.write import Target
+from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.flow import Flow
+from weaviate.files.import_report import Note
 from weaviate.files.options.import_request import ImportRequest
 from weaviate.files.plan.plan_maker import PlanMaker
+from weaviate.files.rows import Layout, RowShard
 from weaviate.files.steps.destination import Destination, ReadPart
 from weaviate.files.steps.row_origins import RowOrigins
 from weaviate.files.steps.uuid_look_up import UuidLookUp
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.files.import_report import Note
-    from weaviate.files.rows import Layout, RowShard
 
 
 @dataclass(eq=False)

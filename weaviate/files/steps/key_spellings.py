@@ -12,18 +12,18 @@ Limits:
 * If uuids can't be looked up in bulk, as in an update from a generator, only the spellings of the sample are tried.
 """
 
-from __future__ import annotations
-
 import re
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from weaviate._core.definitions import data_type_of, section
 from weaviate._core.uuids import CONTENT, derived_uuid, is_blank, is_uuid
 from weaviate._objects.tenant_list import TenantPager
 from weaviate._server.catalog import FIRST_WITH_ALIASES, is_hidden, look_up_class, read_aliases
 from weaviate._server.error_texts import is_tenant_missing
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import (
     UnexpectedStatusCodeException,
     WeaviateBaseError,
@@ -32,18 +32,12 @@ from weaviate.exceptions import (
 )
 from weaviate.files.import_report import Note
 from weaviate.files.plan.row_uuids import CompoundKeyReader
-from weaviate.files.steps.job_context import Step
+from weaviate.files.steps.destination import Destination, ReadPart
+from weaviate.files.steps.job_context import JobContext, Step
 from weaviate.files.steps.older_uuids import FormerRows, OlderUuids, may_have_former_rows, report_unread
 from weaviate.files.values.cell_formats import ShownCell
 from weaviate.files.values.conversions import NUMBER_TYPES, shortened
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from weaviate.connect.flow import Flow
-    from weaviate.files.steps.destination import Destination, ReadPart
-    from weaviate.files.steps.job_context import JobContext
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _SAMPLED_OBJECTS = 20
 _WHOLE_NUMBER = re.compile(r"(0|-?[1-9]\d{0,14})(?:\.0+)?", re.ASCII)

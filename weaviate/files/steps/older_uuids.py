@@ -1,28 +1,23 @@
 """Finds the objects that a class has for the rows of an import under other uuids than these rows get today."""
 
-from __future__ import annotations
-
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any
 
 from weaviate._core.definitions import data_type_of, section
 from weaviate._core.objects import ObjectContent
 from weaviate._objects.tenant_list import TenantPager
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write.imported_rows import changed_properties
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
 from weaviate.files.import_report import CompactCounter, Note
 from weaviate.files.plan.content_uuids import FormerUuid, with_saved_cells
+from weaviate.files.steps.destination import Destination, ReadPart
+from weaviate.files.steps.job_context import JobContext
 from weaviate.files.steps.uuid_look_up import is_unanswerable
 from weaviate.files.values.cell_formats import ShownCell
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping, Sequence
-
-    from weaviate.connect.flow import Flow
-    from weaviate.files.steps.destination import Destination, ReadPart
-    from weaviate.files.steps.job_context import JobContext
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _PAGE_SIZE = 1000
 _MOST_PAGES = 10

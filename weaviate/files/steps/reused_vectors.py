@@ -1,12 +1,11 @@
 """Compares the rows of a repeated job with their stored objects, so that only changes are embedded and written."""
 
-from __future__ import annotations
-
 import math
 import struct
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import orjson
 
@@ -31,20 +30,15 @@ from weaviate._core.objects import (
 )
 from weaviate._gaps.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes
 from weaviate._given.typed_objects import typed_object
+from weaviate._server.declared_vectors import DeclaredVector
 from weaviate._server.patience import may_pass
 from weaviate.connect.encoding import encode_json
+from weaviate.connect.flow import Flow
 from weaviate.files.import_report import ROW_ERRORS, Note
 from weaviate.files.rows import SURVEYED_ROWS
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-
-    from weaviate._server.declared_vectors import DeclaredVector
-    from weaviate.connect.flow import Flow
-    from weaviate.files.steps.destination import ReadPart
-    from weaviate.files.steps.job_context import JobContext
-    from weaviate.types import JsonObject
-
+from weaviate.files.steps.destination import ReadPart
+from weaviate.files.steps.job_context import JobContext
+from weaviate.types import JsonObject
 
 _FEW_ROWS = 200
 """The vectors of fewer rows take less time than the request that fetches only those that are needed."""

@@ -1,25 +1,19 @@
 """Numbers the rows of an import, and counts those that repeat a key, lack a key or fail."""
 
-from __future__ import annotations
-
 import sys
 from array import array
 from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
 from itertools import compress
 from operator import itemgetter
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
-from weaviate.files.import_report import CompactCounter
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from weaviate.batch.results import SkippedRow
-    from weaviate.files.import_report import UuidCounter
-    from weaviate.files.steps.destination import ReadPart
-    from weaviate.files.steps.job_context import JobContext
+from weaviate.batch.results import SkippedRow
+from weaviate.files.import_report import CompactCounter, UuidCounter
+from weaviate.files.steps.destination import ReadPart
+from weaviate.files.steps.job_context import JobContext
 
 _UUID_OF = itemgetter(1)
 

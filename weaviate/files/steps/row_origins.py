@@ -4,23 +4,16 @@ The rows of a backup and of a file of failed objects name their origin. `weaviat
 A call in Python stores all rows in the class and the tenant of that call.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Iterable
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import ABOUT
 from weaviate._server.catalog import resolve_all
+from weaviate.connect.flow import Flow
 from weaviate.files.import_report import FileError
-from weaviate.files.rows import Layout, Part, dumped_shards, shard_of
+from weaviate.files.options.import_request import ImportRequest
+from weaviate.files.rows import Layout, Part, RowShard, dumped_shards, shard_of
 from weaviate.types import is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable
-
-    from weaviate.connect.flow import Flow
-    from weaviate.files.options.import_request import ImportRequest
-    from weaviate.files.rows import RowShard
 
 _ADVICE = (
     "`weaviate-typed import` without --class and --tenant stores each row where it came from. "

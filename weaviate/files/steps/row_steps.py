@@ -1,12 +1,11 @@
 """Leads converted rows through the steps that their job has listed, until they are ready for a sink."""
 
-from __future__ import annotations
-
 from collections import deque
+from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.terminal import progress_bar
 from weaviate._given.object_kinds import traits_of
@@ -14,21 +13,16 @@ from weaviate._given.typed_objects import model_of
 from weaviate._objects.queued_writes import uuid_in
 from weaviate._write import rules
 from weaviate._write.marks import READ, marks_of_many
+from weaviate._write.write import Target, Write
+from weaviate.connect.flow import Flow
 from weaviate.files.import_report import ROW_ERRORS
+from weaviate.files.plan.row_reader import Entry, RowReader
 from weaviate.files.rows import Part, detached
 from weaviate.files.steps.destination import Destination, ReadPart
 from weaviate.files.steps.embedding_queue import EmbeddingQueue
-from weaviate.files.steps.job_context import Step
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
-
-    from weaviate._write.write import Target, Write
-    from weaviate.connect.flow import Flow
-    from weaviate.files.plan.row_reader import Entry, RowReader
-    from weaviate.files.steps.job_context import JobContext
-    from weaviate.files.steps.row_counter import RowCounter
-    from weaviate.files.steps.stored_rows import StoredRows
+from weaviate.files.steps.job_context import JobContext, Step
+from weaviate.files.steps.row_counter import RowCounter
+from weaviate.files.steps.stored_rows import StoredRows
 
 
 class RowSteps:

@@ -4,11 +4,9 @@ The reads, the check of the model and the exceptions are those of an import. But
 object, so it can't close a gap in an index. It reports one, as an import does for the rows that it skips.
 """
 
-from __future__ import annotations
-
 import time
+from collections.abc import Collection, Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 import orjson
 
@@ -24,24 +22,19 @@ from weaviate._core.definitions import (
 from weaviate._core.objects import ObjectContent, differences, vectors_of
 from weaviate._objects.object_messages import has_large_integers
 from weaviate._server.catalog import ClassNotLoadedError
-from weaviate._server.declared_vectors import with_vector
+from weaviate._server.declared_vectors import DeclaredVector, with_vector
 from weaviate.connect.encoding import encode_json
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import ROW_ERRORS, CompactCounter
 from weaviate.files.rows import PART_BYTES, SURVEYED_ROWS
+from weaviate.files.sinks.patches import Change
 from weaviate.files.steps.declared_changes import add_vector, writes_source
 from weaviate.files.steps.earlier_rows import EarlierRows
+from weaviate.files.steps.job_context import JobContext
 from weaviate.files.steps.reused_vectors import RowVectors, VectorReuse, as_numbers, find_vectors, may_skip_writes
 from weaviate.files.steps.uuid_look_up import is_unanswerable
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
-
-    from weaviate._server.declared_vectors import DeclaredVector
-    from weaviate.connect.flow import Flow
-    from weaviate.files.sinks.patches import Change
-    from weaviate.files.steps.job_context import JobContext
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject
 
 _HELD_BYTES = 4 * PART_BYTES
 _HELD_SECONDS = 10.0

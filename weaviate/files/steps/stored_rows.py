@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import time
 from collections import deque
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -34,21 +35,19 @@ from weaviate._server.catalog import when_loaded
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write import marks, rules
 from weaviate._write.imported_rows import ImportedRow, given_fields, lacking_fields, unreadable
+from weaviate._write.write import Target
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
 from weaviate.files.plan.import_plan import DUMPED_UUID
 from weaviate.files.rows import PART_BYTES, SURVEYED_ROWS, size_of
+from weaviate.files.steps.destination import Destination, ReadPart
 from weaviate.files.steps.earlier_rows import CheckAhead
+from weaviate.files.steps.job_context import JobContext
 from weaviate.files.steps.reused_vectors import may_count_vectors
 from weaviate.files.steps.uuid_look_up import is_unanswerable
 from weaviate.types import JsonObject, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator
-
-    from weaviate._write.write import Target
-    from weaviate.connect.flow import Flow
-    from weaviate.files.steps.destination import Destination, ReadPart
-    from weaviate.files.steps.job_context import JobContext
     from weaviate.files.steps.stored_values import Found
 
 _WAITING_SECONDS = 1.0

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -22,21 +23,18 @@ from weaviate._objects.arrow_columns import ArrowColumns
 from weaviate._objects.object_messages import search_objects
 from weaviate._query.all_properties import selection_of
 from weaviate._query.stages import QueryApi
-from weaviate.connect.flow import concurrently
+from weaviate.connect.flow import Flow, concurrently
 from weaviate.connect.message_api import RefusedCall
 from weaviate.exceptions import WeaviateBaseError
+from weaviate.files.steps.job_context import JobContext
 from weaviate.files.steps.reused_vectors import in_pages
 from weaviate.files.steps.uuid_look_up import is_unanswerable
 from weaviate.gql.get import GetQuery
 from weaviate.search.filters import uuid_filter
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
-
-    from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
-    from weaviate.files.steps.job_context import JobContext
-    from weaviate.types import JsonObject
 
 
 class Found(NamedTuple):

@@ -1,9 +1,7 @@
 """Reads the stored objects of rows that may come from an edited export, for the rule in `_write.exported_vectors`."""
 
-from __future__ import annotations
-
+from collections.abc import Iterator
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import has_only_default_vector, vectorizers
@@ -11,21 +9,14 @@ from weaviate._core.objects import vectors_of
 from weaviate._core.uuids import is_uuid
 from weaviate._write import marks, rules
 from weaviate._write.exported_vectors import repeated_vectors
-from weaviate._write.write import PATCHES, Traits, Write
+from weaviate._write.write import PATCHES, Target, Traits, Write
+from weaviate.connect.flow import Flow
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.files.import_report import ROW_ERRORS, Note
-from weaviate.files.steps.job_context import Step
+from weaviate.files.steps.destination import Destination, ReadPart
+from weaviate.files.steps.job_context import JobContext, Step
 from weaviate.files.values.column_names import UUID_COLUMN
-from weaviate.types import is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from weaviate._write.write import Target
-    from weaviate.connect.flow import Flow
-    from weaviate.files.steps.destination import Destination, ReadPart
-    from weaviate.files.steps.job_context import JobContext
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_mapping
 
 _MAX_MISMATCHES = 100
 """Comparing stops once this many rows differ from their stored vector and none matches: the rows are not an export."""

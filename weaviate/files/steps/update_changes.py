@@ -11,10 +11,9 @@ Rows are read as in an import, with these differences:
 * A property that the class lacks is reported. For a typed class or with `validation="schema"`, the row fails.
 """
 
-from __future__ import annotations
-
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import get_valid_uuid
 from weaviate._core.definitions import (
@@ -39,23 +38,17 @@ from weaviate._objects import objects
 from weaviate._objects.expired_objects import ExpiringClass
 from weaviate._objects.kept_vectors import KeptVectors
 from weaviate._server.catalog import ClassLookUp
-from weaviate._server.embed import single_embeds, text_name, text_names
+from weaviate._server.embed import Embed, single_embeds, text_name, text_names
 from weaviate.files.import_report import ROW_ERRORS, Note
 from weaviate.files.options.given_vectors import text_column
+from weaviate.files.plan.row_reader import RowReader
 from weaviate.files.rows import detached
 from weaviate.files.sinks.patches import Change
+from weaviate.files.steps.destination import ReadPart
+from weaviate.files.steps.job_context import JobContext
 from weaviate.files.values.column_names import ALL_NAMED, EXTRA_COLUMN
 from weaviate.files.values.conversions import named_vectors
-from weaviate.types import is_list_or_tuple, is_mapping
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
-
-    from weaviate._server.embed import Embed
-    from weaviate.files.plan.row_reader import RowReader
-    from weaviate.files.steps.destination import ReadPart
-    from weaviate.files.steps.job_context import JobContext
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list_or_tuple, is_mapping
 
 
 class Changes:

@@ -14,6 +14,7 @@ https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/crud.go#L237
 from __future__ import annotations
 
 import logging
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property, partial
 from itertools import compress
@@ -30,24 +31,21 @@ from weaviate._server.patience import Patience, may_pass
 from weaviate._server.replicas import ComparisonRefusedError, ReplicasUnknownError, check_level, check_version
 from weaviate._server.shard_check import ShardCheck
 from weaviate.connect import operations
-from weaviate.connect.flow import concurrently
+from weaviate.connect.connection import BaseConnection
+from weaviate.connect.flow import Flow, concurrently
 from weaviate.connect.operations import expect
+from weaviate.connect.transport import Response
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
     UnexpectedStatusCodeException,
     WeaviateBaseError,
     WeaviateGraphQLError,
 )
+from weaviate.files.steps.destination import Destination
+from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
-
     from weaviate._query.stages import QueryApi
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.connect.transport import Response
-    from weaviate.files.steps.destination import Destination
-    from weaviate.types import JsonObject
 
 _UUIDS_PER_QUERY = 1000
 _KEYS_PER_QUERY = 100

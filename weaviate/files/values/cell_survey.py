@@ -1,9 +1,8 @@
 """Surveys a column of strings: the data types that all of them fit, and what they show of their format."""
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Collection, Mapping, Sequence
+from typing import Any
 
 from weaviate.files.import_report import Note
 from weaviate.files.values.cell_formats import (
@@ -38,9 +37,6 @@ from weaviate.files.values.date_formats import (
     short_year_advice,
 )
 from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Mapping, Sequence
 
 type Example = tuple[int, str]
 """The number of a line, or 0 outside CSV and Excel files, and a cell in it."""

@@ -1,20 +1,15 @@
 """Surveys the values of a column before the first row is stored, to find its data type and its format."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from itertools import chain
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.uuids import is_blank, is_uuid
+from weaviate.files.values.cell_survey import CellSurvey
 from weaviate.files.values.conversions import DATABASE_NULL
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Sequence
-
-    from weaviate.files.values.cell_survey import CellSurvey
-    from weaviate.files.values.type_inference import ValueType
-    from weaviate.types import JsonObject
+from weaviate.files.values.type_inference import ValueType
+from weaviate.types import JsonObject
 
 
 @dataclass(eq=False, kw_only=True)

@@ -3,20 +3,15 @@
 An ambiguous date, such as 03/04/2024 or 25/03/24, is parsed only if its order or its format is given.
 """
 
-from __future__ import annotations
-
 import datetime
 import re
+from collections.abc import Collection
 from contextlib import suppress
 from enum import Enum, auto
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import rfc3339
 from weaviate.files.values.cell_formats import TypedCell, digit_shapes
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
 
 _INSTANT = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)", re.ASCII)
 _DAY_AND_TIME = re.compile(r"(.*?\d{4}|\d{4}\S*?)(?:[T,]?\s*(\d\d?:\d\d.*))?", re.IGNORECASE)

@@ -6,19 +6,14 @@ list separator is a semicolon, a spreadsheet starts a cell after each one and ea
 This is format 2 of exports, and stored files depend on these patterns. Format 1 has no marks.
 """
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING, cast
+from collections.abc import Sequence
+from typing import cast
 
 import orjson
 
 from weaviate._core.definitions import ABOUT
 from weaviate.types import is_list, is_mapping, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
 
 _FORMULA = re.compile(r"""^[-=+@\t\r]|[;\r\n]"*[-=+@]""")
 # In an escaped cell, the text's own apostrophes before a sign get one more, so that the escape can be undone.

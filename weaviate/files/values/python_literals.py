@@ -4,8 +4,6 @@ Python's parser warns of text such as '\/' and `1.in`, and refuses it if warning
 shared by all threads, so they can't be changed here. Instead, the parser only gets text that it does not warn of.
 """
 
-from __future__ import annotations
-
 import ast
 import re
 from io import StringIO

@@ -1,12 +1,10 @@
 """Converts the cells of dataframes and Arrow tables to values that the server accepts."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from decimal import Decimal
 from itertools import pairwise
 from types import NoneType
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 from uuid import UUID
 
 from weaviate._core.arguments import PRIMITIVE_TYPES
@@ -14,10 +12,7 @@ from weaviate._core.definitions import data_type_of, properties_by_name
 from weaviate._core.imports import optional_package
 from weaviate._core.objects import Base64, ColumnVector
 from weaviate.files.values.empty_values import MAX_DEPTH
-from weaviate.types import is_list_or_tuple, is_object
-
-if TYPE_CHECKING:
-    from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list_or_tuple, is_object
 
 PLAIN_TYPES = frozenset({str, int, float, bool, NoneType})
 """Values of these types are sent as they are."""

@@ -1,7 +1,5 @@
 """The parts of a server's GraphQL schema: its features, its scalars, and the types of the generated table."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from dataclasses import dataclass

@@ -1,18 +1,24 @@
 """Execute GraphQL queries."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from graphql import (
+    ArgumentNode,
+    ASTValidationRule,
+    DocumentNode,
     FieldNode,
     GraphQLError,
+    GraphQLResolveInfo,
+    GraphQLSchema,
     InlineFragmentNode,
     NullValueNode,
     OperationDefinitionNode,
     OperationType,
+    SelectionNode,
     SelectionSetNode,
     ValuesOfCorrectTypeRule,
     Visitor,
@@ -47,6 +53,7 @@ from weaviate.local.search.aggregation import aggregate
 from weaviate.local.search.generation import check_rerank, generate, rerank
 from weaviate.local.search.hybrid import single
 from weaviate.local.search.near import (
+    Near,
     NoVector,
     VectorSearch,
     check_certainty,
@@ -57,18 +64,10 @@ from weaviate.local.search.near import (
 )
 from weaviate.local.search.object_search import ObjectSearch, ReturnedNames
 from weaviate.local.search.result_rows import Row
+from weaviate.local.server_settings import ServerState
+from weaviate.local.storage.collection import Collection
 from weaviate.local.storage.columns import float32s
 from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-    from collections.abc import Set as AbstractSet
-
-    from graphql import ArgumentNode, ASTValidationRule, DocumentNode, GraphQLResolveInfo, GraphQLSchema, SelectionNode
-
-    from weaviate.local.search.near import Near
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.collection import Collection
 
 CACHED_DOCUMENTS = 100
 

@@ -1,15 +1,11 @@
 """Handlers of POST /v1/graphql and /v1/graphql/batch. They import graphql-core only when a query runs."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate.local.exchange import LocalRequest, LocalResponse, Refusal, ServerError
 from weaviate.local.json_values import excerpt, mapping, objects
+from weaviate.local.server_settings import ServerState
 from weaviate.types import is_object
-
-if TYPE_CHECKING:
-    from weaviate.local.server_settings import ServerState
 
 
 def query(server: ServerState, request: LocalRequest) -> LocalResponse:

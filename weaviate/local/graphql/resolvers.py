@@ -2,25 +2,31 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, cast
 
-from graphql import FieldNode, FragmentSpreadNode, GraphQLInt, InlineFragmentNode, get_named_type
+from graphql import (
+    FieldNode,
+    FragmentSpreadNode,
+    GraphQLInt,
+    GraphQLResolveInfo,
+    InlineFragmentNode,
+    SelectionNode,
+    SelectionSetNode,
+    get_named_type,
+)
 
 from weaviate._core.definitions import data_type_of, is_reference
 from weaviate.connect.floats import shortest_float
 from weaviate.gql.server_schema import object_name
 from weaviate.local.objects.beacons import parse
+from weaviate.local.search.aggregation import ObjectMetrics, Statistics
 from weaviate.local.search.result_rows import DISTANCES, SCORES, STORED_FIELDS, Row
 from weaviate.local.storage.columns import float32s, shortest
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
-
-    from graphql import GraphQLResolveInfo, SelectionNode, SelectionSetNode
-
-    from weaviate.local.search.aggregation import ObjectMetrics, Statistics
     from weaviate.local.search.grouping import RowGroup
 
 LARGEST_INT = 2**31 - 1

@@ -1,9 +1,8 @@
 """The methods `BatchObjects`, `BatchReferences` and `BatchDelete`."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Iterable, Iterator
 from math import isfinite
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import property_name_of
 from weaviate.connect.floats import json_number
@@ -15,15 +14,10 @@ from weaviate.local.json_values import parse_uuid
 from weaviate.local.messages.returned_fields import uuid_bytes
 from weaviate.local.messages.search_arguments import linked_class, unpack, vector_of, where_of
 from weaviate.local.objects.beacons import BeaconTarget, source_beacon
+from weaviate.local.server_settings import ServerState
 from weaviate.local.storage.partition import READ_ONLY
-from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator
-
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.store import Store
-    from weaviate.types import JsonObject
+from weaviate.local.storage.store import Store
+from weaviate.types import JsonObject, is_list, is_object
 
 
 def answer_batch_objects(server: ServerState, request: JsonObject) -> JsonObject:

@@ -1,10 +1,9 @@
 """The message `Boost`: reorder search results by their property values, without removing any results."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from math import log1p, sqrt
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import decay_origin
 from weaviate._core.definitions import data_type_of
@@ -13,19 +12,13 @@ from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import seconds_of
 from weaviate.local.messages.search_arguments import where_of
 from weaviate.local.objects.property_values import nanoseconds
-from weaviate.local.search.filters import parse_filter
+from weaviate.local.search.filters import WhereClause, parse_filter
 from weaviate.local.search.near import normalized
+from weaviate.local.search.result_rows import Row
+from weaviate.local.storage.collection import Collection
 from weaviate.local.storage.columns import float32s
-from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping, Sequence
-
-    from weaviate.local.search.filters import WhereClause
-    from weaviate.local.search.result_rows import Row
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.store import Store
-    from weaviate.types import JsonObject
+from weaviate.local.storage.store import Store
+from weaviate.types import JsonObject, is_list
 
 type Scores = dict[int, float]
 """Scores from 0 to 1, keyed by the index of a row. A missing row has the score 0."""

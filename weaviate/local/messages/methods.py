@@ -1,10 +1,8 @@
 """Dispatch encoded requests of the message API, and implement the methods `Aggregate` and `TenantsGet`."""
 
-from __future__ import annotations
-
 import time
+from collections.abc import Callable, Mapping
 from math import nan
-from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import base_type_of, data_type_of, is_reference
@@ -13,17 +11,11 @@ from weaviate.local.exchange import Refusal
 from weaviate.local.messages.batch_methods import answer_batch_delete, answer_batch_objects, answer_batch_references
 from weaviate.local.messages.search_arguments import SEARCHES, int64, search_arguments
 from weaviate.local.messages.search_method import answer_search
-from weaviate.local.search.aggregation import NUMBERS, aggregate
+from weaviate.local.search.aggregation import NUMBERS, ObjectMetrics, Statistics, aggregate
 from weaviate.local.search.near import Near
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from weaviate.local.search.aggregation import ObjectMetrics, Statistics
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.collection import Collection
-    from weaviate.types import JsonObject
-
+from weaviate.local.server_settings import ServerState
+from weaviate.local.storage.collection import Collection
+from weaviate.types import JsonObject
 
 # The method `Aggregate`: counts and statistics.
 

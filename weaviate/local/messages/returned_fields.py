@@ -1,8 +1,7 @@
 """The properties, references and metadata that a search returns of each object."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable, Mapping
+from typing import Any
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import data_type_of, is_reference
@@ -10,14 +9,10 @@ from weaviate.local.exchange import Refusal
 from weaviate.local.messages.search_arguments import int64, linked_class, pack, vector_message
 from weaviate.local.objects.beacons import parse as parse_beacon
 from weaviate.local.schema.properties import NESTED
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from weaviate.local.search.result_rows import Row
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.store import Store
-    from weaviate.types import JsonObject
+from weaviate.local.search.result_rows import Row
+from weaviate.local.storage.collection import Collection
+from weaviate.local.storage.store import Store
+from weaviate.types import JsonObject
 
 type Chosen = dict[str, tuple[str, Chosen]]
 """The properties to return. Maps each name to its data type and the nested properties to return."""

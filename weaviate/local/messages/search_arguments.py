@@ -1,27 +1,20 @@
 """Convert the searches in a message to the GraphQL-style arguments that `weaviate.local.search` takes."""
 
-from __future__ import annotations
-
 import struct
+from array import array
+from collections.abc import Callable, Mapping, Sequence
 from math import isfinite
-from typing import TYPE_CHECKING, Any, Literal
+from typing import Any, Literal
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import base_type_of, is_reference, measured_property
 from weaviate.local.exchange import Refusal, lacking
 from weaviate.local.json_values import excerpt
 from weaviate.local.search.filters import BRANCHES, TIMES, definition_at, parse_path, value_key
+from weaviate.local.storage.collection import Collection
 from weaviate.local.storage.columns import MultiVector, float32s
-from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from array import array
-    from collections.abc import Callable, Mapping, Sequence
-
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.store import Store
-    from weaviate.types import JsonObject
-
+from weaviate.local.storage.store import Store
+from weaviate.types import JsonObject, is_list
 
 MODULE_FEATURES = {
     "nearAudio": "searches by audio",

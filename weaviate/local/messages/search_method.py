@@ -1,9 +1,7 @@
 """The method `Search` of the message API: list or search objects, optionally in groups."""
 
-from __future__ import annotations
-
 import time
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from weaviate._core import server_faults
 from weaviate.local.exchange import Refusal
@@ -11,21 +9,15 @@ from weaviate.local.json_values import mapping
 from weaviate.local.messages.boosting import Boosting
 from weaviate.local.messages.returned_fields import ReturnedFields, all_values
 from weaviate.local.messages.search_arguments import SEARCHES, search_arguments
-from weaviate.local.search.generation import PLACEHOLDER, check_rerank, generate, rerank
+from weaviate.local.search.generation import PLACEHOLDER, ResultT, check_rerank, generate, rerank
 from weaviate.local.search.grouping import RowGroup, group_by_property, group_by_words
 from weaviate.local.search.near import Near, diversify, has_certainty
 from weaviate.local.search.object_search import ObjectSearch, ReturnedNames
 from weaviate.local.search.result_rows import Row
 from weaviate.local.search.sorting import check_page
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from weaviate.local.search.generation import ResultT
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.collection import Collection
-    from weaviate.types import JsonObject
-
+from weaviate.local.server_settings import ServerState
+from weaviate.local.storage.collection import Collection
+from weaviate.types import JsonObject
 
 HIT_METADATA = ("uuid", "vector", "vectors", "distance")
 """The metadata that the objects of groups have."""

@@ -1,9 +1,8 @@
 """Auto-schema: infer and create the classes and properties that an object needs."""
 
-from __future__ import annotations
-
 import time
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable, Mapping
+from typing import Any
 
 from weaviate._core.arguments import DEFAULT_VECTOR, property_name_of
 from weaviate._core.definitions import data_type_of
@@ -13,15 +12,10 @@ from weaviate.local.objects.beacons import holds, parse
 from weaviate.local.objects.property_values import parse_date
 from weaviate.local.schema import classes
 from weaviate.local.schema.properties import NESTED, check_suffixes, complete_all, complete_nested
+from weaviate.local.server_settings import ServerState
+from weaviate.local.storage.collection import Collection
+from weaviate.local.storage.store import Store
 from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.store import Store
-
 
 Definition = dict[str, Any]
 STRINGS = frozenset({"text", "date", "uuid"})

@@ -1,20 +1,15 @@
 """Beacons: the URIs of references, such as `weaviate://localhost/Article/<uuid>`."""
 
-from __future__ import annotations
-
+from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import unquote, urlsplit
 
 from weaviate._core.definitions import data_type_of
 from weaviate.local.exchange import Refusal, invalid
 from weaviate.local.json_values import UUID
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.store import Store
+from weaviate.local.storage.collection import Collection
+from weaviate.local.storage.store import Store
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,15 +4,14 @@ Each converter takes a decoded JSON value, and `place`, the property's name for 
 the value is invalid.
 """
 
-from __future__ import annotations
-
 import base64
 import binascii
 import re
+from collections.abc import Callable, Mapping
 from datetime import UTC, datetime, timedelta, timezone
 from hashlib import sha256
 from importlib import import_module
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.definitions import data_type_of
 from weaviate.connect.floats import json_number, shortest_float
@@ -21,9 +20,6 @@ from weaviate.local.json_values import excerpt, parse_uuid
 from weaviate.local.storage.columns import float32s
 from weaviate.types import is_list, is_object
 from weaviate.version import install_command
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
 
 RFC3339 = re.compile(
     r"(\d{4})-(\d\d)-(\d\d)T(\d{1,2}):(\d\d):(\d\d)(?:[.,](\d+))?(?:(Z)|([+-])(\d\d):(\d\d))", re.ASCII

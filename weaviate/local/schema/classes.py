@@ -1,9 +1,8 @@
 """Validate class definitions, fill in their defaults, and apply updates to them."""
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import MULTI_VECTORIZERS, UNNAMED, omit, replication_factor
@@ -25,13 +24,9 @@ from weaviate.local.schema.properties import (
     user_dictionaries,
 )
 from weaviate.local.schema.vector_indexes import DROPPED, check_range, new_index, updated_index
+from weaviate.local.server_settings import ServerState
+from weaviate.local.storage.collection import Collection
 from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.collection import Collection
 
 Document = dict[str, Any]
 TENANT = re.compile(r"[A-Za-z0-9_-]{1,64}")

@@ -1,21 +1,15 @@
 """Validate property definitions and text analysis settings, and fill in their defaults."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Any
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import STOPWORDS, data_type_of, omit
 from weaviate.local.exchange import Refusal, invalid, lacking
 from weaviate.local.json_values import check_unchanged, excerpt, mapping, objects, sequence
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping, Sequence
-
-    from weaviate.types import JsonObject
-
+from weaviate.types import JsonObject
 
 Definition = dict[str, Any]
 CLASS = re.compile(r"[A-Z][_0-9A-Za-z]{0,254}")

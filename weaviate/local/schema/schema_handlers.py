@@ -1,14 +1,13 @@
 """The endpoints of the schema: `/v1/schema` with classes, properties, shards and tenants, and `/v1/aliases`."""
 
-from __future__ import annotations
-
+from collections.abc import Generator, Mapping
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import data_type_of
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
-from weaviate.local.exchange import LocalResponse, Refusal, ServerError, invalid, or_404, schema_refused
+from weaviate.local.exchange import LocalRequest, LocalResponse, Refusal, ServerError, invalid, or_404, schema_refused
 from weaviate.local.json_values import mapping, objects
 from weaviate.local.schema import classes
 from weaviate.local.schema.properties import (
@@ -21,14 +20,9 @@ from weaviate.local.schema.properties import (
     complete_all,
     stopword_settings,
 )
+from weaviate.local.server_settings import ServerState
+from weaviate.local.storage.collection import Collection
 from weaviate.local.storage.partition import CLOSED, OPEN
-
-if TYPE_CHECKING:
-    from collections.abc import Generator, Mapping
-
-    from weaviate.local.exchange import LocalRequest
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.collection import Collection
 
 STATUSES = {"HOT": "HOT", "ACTIVE": "HOT", "COLD": "COLD", "INACTIVE": "COLD"}
 """Maps each accepted name of a tenant's activity status to the name that is stored."""

@@ -3,18 +3,14 @@
 https://github.com/weaviate/weaviate/tree/v1.41.3/entities/vectorindex
 """
 
-from __future__ import annotations
-
+from collections.abc import Mapping
 from functools import reduce
 from operator import getitem
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import check_unchanged, excerpt, mapping, optional_object
 from weaviate.types import is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
 
 Document = dict[str, Any]
 

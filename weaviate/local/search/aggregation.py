@@ -1,11 +1,11 @@
 """`Aggregate`: counts and statistics for a whole class, for the matches of a filter or search, and for groups."""
 
-from __future__ import annotations
-
 from collections import Counter
+from collections.abc import Callable, Iterable, Mapping, Sequence, ValuesView
+from collections.abc import Set as AbstractSet
 from dataclasses import dataclass
 from statistics import median, multimode
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import data_type_of, has_filterable_index, is_reference
@@ -16,15 +16,10 @@ from weaviate.local.search import bm25
 from weaviate.local.search.filters import Evaluation, parse_filter, parse_path
 from weaviate.local.search.hybrid import hybrid_argument
 from weaviate.local.search.near import Near, check_has_vector, check_targets, near_argument, vector_search
+from weaviate.local.server_settings import ServerState
+from weaviate.local.storage.collection import Collection
+from weaviate.local.storage.partition import StoredObject
 from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping, Sequence, ValuesView
-    from collections.abc import Set as AbstractSet
-
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.partition import StoredObject
 
 
 def aggregate(

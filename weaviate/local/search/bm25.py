@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Set as AbstractSet
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
@@ -13,19 +15,14 @@ from typing import TYPE_CHECKING
 from weaviate._core.server_faults import BLANK_TEXT
 from weaviate._core.tokenization import Analyzer
 from weaviate.local.exchange import Refusal
+from weaviate.local.storage.collection import Collection
 from weaviate.local.storage.columns import float32s
-from weaviate.local.storage.partition import FEW, TextIndex
+from weaviate.local.storage.partition import FEW, Partition, TextIndex
+from weaviate.local.storage.store import Store
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
-    from collections.abc import Set as AbstractSet
-
     import numpy as np
     from numpy.typing import NDArray
-
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.partition import Partition
-    from weaviate.local.storage.store import Store
 
 
 @dataclass(frozen=True, slots=True)

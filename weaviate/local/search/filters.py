@@ -1,12 +1,11 @@
 """Filters: parse a `where` clause, check it against the schema, and find its matches."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass
 from functools import reduce
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import (
@@ -25,15 +24,10 @@ from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import excerpt, objects, parse_uuid, sequence
 from weaviate.local.objects.property_values import nanoseconds
 from weaviate.local.schema.properties import CLASS, FLAGS, NESTED, PROPERTY
+from weaviate.local.storage.collection import Collection
+from weaviate.local.storage.partition import Partition, StoredObject, Term, TermIndex
+from weaviate.local.storage.store import Store
 from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping, Sequence
-
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.partition import Partition, StoredObject, Term, TermIndex
-    from weaviate.local.storage.store import Store
-
 
 # The syntax of a clause, and the type of value that each path takes.
 

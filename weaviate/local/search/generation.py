@@ -1,26 +1,20 @@
 """Reranking and generation for the results of a search."""
 
-from __future__ import annotations
-
 import re
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from math import isfinite
-from typing import TYPE_CHECKING, Any, TypeVar, cast
+from typing import Any, TypeVar, cast
 
 from weaviate._core.definitions import data_type_of, is_reference
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import json_text, value_text
-from weaviate.local.modules import require_function
+from weaviate.local.modules import ModuleFunction, require_function
 from weaviate.local.search.grouping import RowGroup, first_row, group_by_words, keyword_results_of
 from weaviate.local.search.result_rows import GeneratorOutput, Row
+from weaviate.local.server_settings import ServerState
+from weaviate.local.storage.collection import Collection
 from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from weaviate.local.modules import ModuleFunction
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.collection import Collection
 
 ResultT = TypeVar("ResultT", bound=Row | RowGroup)
 # Prompts are filled by the rules of the server:

@@ -1,26 +1,21 @@
 """`groupBy` and `group` of `Get`: results grouped by a property, or merged because their vectors are similar."""
 
-from __future__ import annotations
-
+from array import array
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from math import sqrt
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import data_type_of, is_reference
 from weaviate._query.workarounds.search_groups import grouped, is_grouped_by_server
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import json_text, sequence, value_text
+from weaviate.local.search.result_rows import GeneratorOutput, Row
+from weaviate.local.storage.collection import Collection
 from weaviate.local.storage.columns import float32s
 from weaviate.local.storage.partition import StoredObject
 from weaviate.types import is_list, is_object
-
-if TYPE_CHECKING:
-    from array import array
-    from collections.abc import Callable, Iterable, Mapping, Sequence
-
-    from weaviate.local.search.result_rows import GeneratorOutput, Row
-    from weaviate.local.storage.collection import Collection
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,20 +1,15 @@
 """Hybrid search: a vector search and a keyword search whose results are fused."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cmp_to_key
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate.connect.floats import shortest_float
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import objects
 from weaviate.local.search.near import Near
 from weaviate.local.storage.columns import float32s
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping, Sequence
-
 
 DEFAULT_ALPHA = 0.75
 

@@ -1,32 +1,26 @@
 """nearVector, nearObject and nearText: which vectors are searched, and how their distances are combined."""
 
-from __future__ import annotations
-
+from array import array
+from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, field, replace
 from functools import cache
 from math import inf
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core import server_faults
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import mapping, objects, parse_uuid
 from weaviate.local.objects.beacons import parse as parse_beacon
+from weaviate.local.search.result_rows import Row
 from weaviate.local.search.vectors import METRICS, nearest
+from weaviate.local.server_settings import ServerState
+from weaviate.local.storage.collection import Collection
 from weaviate.local.storage.columns import MultiVector, dimensions_of, float32s, parts_of, unit
+from weaviate.local.storage.partition import Partition
+from weaviate.local.storage.store import Store
 from weaviate.local.vectorizer import VectorForm, mean, require_vectorizer
 from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from array import array
-    from collections.abc import Iterator, Mapping, Sequence
-    from collections.abc import Set as AbstractSet
-
-    from weaviate.local.search.result_rows import Row
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.partition import Partition
-    from weaviate.local.storage.store import Store
-
 
 NEAR = ("nearVector", "nearObject", "nearText")
 ROUNDING = 1e-6

@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
+from array import array
+from collections.abc import Sequence
+from collections.abc import Set as AbstractSet
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
+from weaviate.local.storage.columns import MultiVector, VectorColumn
+
 if TYPE_CHECKING:
-    from array import array
-    from collections.abc import Sequence
-    from collections.abc import Set as AbstractSet
-
     from numpy.typing import NDArray
-
-    from weaviate.local.storage.columns import MultiVector, VectorColumn
 
 
 # Vector search with numpy.

@@ -1,11 +1,11 @@
 """Listings, vector searches, keyword searches and hybrid searches of one class."""
 
-from __future__ import annotations
-
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Set as AbstractSet
 from dataclasses import dataclass
 from functools import partial
 from heapq import nsmallest
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import data_type_of, has_filterable_index, is_reference
@@ -18,24 +18,19 @@ from weaviate.local.objects.property_values import nanoseconds
 from weaviate.local.search import bm25, grouping
 from weaviate.local.search.filters import Evaluation, parse_filter
 from weaviate.local.search.hybrid import autocut, explained, hybrid_argument
-from weaviate.local.search.near import check_certainty, check_has_vector, check_targets, near_argument, vector_search
-from weaviate.local.search.result_rows import (
-    DISTANCES,
-    SCORES,
-    STORED_FIELDS,
-    Row,
+from weaviate.local.search.near import (
+    Near,
+    check_certainty,
+    check_has_vector,
+    check_targets,
+    near_argument,
+    vector_search,
 )
+from weaviate.local.search.result_rows import DISTANCES, SCORES, STORED_FIELDS, Row
 from weaviate.local.search.sorting import check_cursor, check_page, first_sorted, sort_keys
-from weaviate.local.storage.partition import sort
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping, Sequence
-    from collections.abc import Set as AbstractSet
-
-    from weaviate.local.search.near import Near
-    from weaviate.local.server_settings import ServerState
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.partition import StoredObject
+from weaviate.local.server_settings import ServerState
+from weaviate.local.storage.collection import Collection
+from weaviate.local.storage.partition import StoredObject, sort
 
 Found = list[tuple[int, float]]
 """Documents with distances or scores."""

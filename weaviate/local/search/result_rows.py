@@ -1,19 +1,13 @@
 """The rows of search results: an object with its distance, score and generated texts."""
 
-from __future__ import annotations
-
+from array import array
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from weaviate._core.server_faults import TARGET_WITHOUT_TENANTS
-
-if TYPE_CHECKING:
-    from array import array
-    from collections.abc import Callable, Iterator, Mapping
-
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.partition import Partition, StoredObject
-    from weaviate.local.storage.store import Store
+from weaviate.local.storage.collection import Collection
+from weaviate.local.storage.partition import Partition, StoredObject
+from weaviate.local.storage.store import Store
 
 STORED_FIELDS = frozenset({"creationTimeUnix", "id", "lastUpdateTimeUnix", "vector", "vectors"})
 SCORES = frozenset({"explainScore", "score"})

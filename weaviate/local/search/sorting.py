@@ -1,28 +1,21 @@
 """Sort objects by properties, and check offset, limit and cursor."""
 
-from __future__ import annotations
-
 import sys
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Set as AbstractSet
 from functools import partial
 from itertools import islice, takewhile
 from operator import attrgetter
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.definitions import base_type_of, data_type_of, is_reference
 from weaviate._core.tokenization import lower_case
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import excerpt, parse_uuid
 from weaviate.local.objects.property_values import date_text, nanoseconds
-from weaviate.local.storage.partition import SortKey, Split, sort
+from weaviate.local.storage.collection import Collection
+from weaviate.local.storage.partition import Partition, SortKey, Split, StoredObject, sort
 from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping, Sequence
-    from collections.abc import Set as AbstractSet
-
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.partition import Partition, StoredObject
-
 
 BY_ID = SortKey("_id", attrgetter("id"))
 BY_INSERTION = SortKey("", attrgetter("document"))

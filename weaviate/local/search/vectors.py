@@ -1,21 +1,15 @@
 """Vector search: distances in float32, with numpy for larger collections if it is installed."""
 
-from __future__ import annotations
-
+from array import array
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Set as AbstractSet
 from contextlib import suppress
 from heapq import nsmallest
 from math import hypot
 from operator import mul, ne, sub
-from typing import TYPE_CHECKING
 
 from weaviate.local.storage.columns import LooseColumn, MultiVector, VectorColumn, float32s, parts_of
-
-if TYPE_CHECKING:
-    from array import array
-    from collections.abc import Callable, Iterable, Mapping, Sequence
-    from collections.abc import Set as AbstractSet
-
-    from weaviate.local.storage.partition import Partition
+from weaviate.local.storage.partition import Partition
 
 FEW = 4096
 """Up to this many vector components in total, a search takes under a millisecond, so numpy is not imported."""

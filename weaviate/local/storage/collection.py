@@ -1,12 +1,12 @@
 """The storage of one class in local mode: its definition, its tenants and their objects."""
 
-from __future__ import annotations
-
 import random
 import string
+from array import array
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.definitions import (
     data_type_of,
@@ -21,14 +21,8 @@ from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import mapping
 from weaviate.local.modules import TEXT_VECTORIZERS
 from weaviate.local.storage.columns import MultiVector, float32s
-from weaviate.local.storage.partition import tokens_of
+from weaviate.local.storage.partition import Partition, StoredObject, tokens_of
 from weaviate.types import is_list
-
-if TYPE_CHECKING:
-    from array import array
-    from collections.abc import Mapping, Sequence
-
-    from weaviate.local.storage.partition import Partition, StoredObject
 
 ONLY = ""
 """The tenant name under which a class without multi-tenancy keeps its partition."""

@@ -1,18 +1,14 @@
 """Vectors as float32 numbers, and columns that store them."""
 
-from __future__ import annotations
-
 from array import array
+from collections.abc import Iterator, Sequence
 from math import hypot, nan
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 import orjson
 
 from weaviate.connect.floats import shortest_float
 from weaviate.local.exchange import Refusal
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
 
 FloatArray = array[float]
 

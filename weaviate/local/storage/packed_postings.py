@@ -6,6 +6,7 @@ word compares it with the bytes at the positions of its hash, so collisions chan
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import TYPE_CHECKING
 from zlib import crc32
 
@@ -14,8 +15,6 @@ import numpy as np
 from weaviate._core.tokenization import SEPARATOR, encoded_token
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
     from numpy.typing import NDArray
 
 BLOCK = 2**18

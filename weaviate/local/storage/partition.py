@@ -1,26 +1,19 @@
 """The objects of a tenant, or of a class without multi-tenancy, with their vectors and indexes."""
 
-from __future__ import annotations
-
 from array import array
 from bisect import bisect_left, bisect_right, insort
 from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cmp_to_key
 from itertools import islice
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 from zlib import crc32
 
-from weaviate._core.tokenization import SEPARATOR, has_blank_text
+from weaviate._core.tokenization import SEPARATOR, Analyzer, has_blank_text
 from weaviate.local.exchange import Refusal
 from weaviate.local.storage.columns import LooseColumn, MultiVector, VectorColumn, dimensions_of
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-
-    from weaviate._core.tokenization import Analyzer
-
 
 OPEN, CLOSED = "READY", "READONLY"
 """The statuses of a shard."""

@@ -8,8 +8,6 @@ SQLite connections must not be used after a fork, not even to close them: closin
 write-ahead log of the parent. A forked child therefore never touches the connection, see `OpenFiles.abandon`.
 """
 
-from __future__ import annotations
-
 import ctypes
 import os
 import shutil
@@ -18,9 +16,10 @@ import sys
 import tempfile
 import threading
 from array import array
+from collections.abc import Callable, Mapping
 from contextlib import ExitStack, closing, suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import orjson
 
@@ -30,10 +29,6 @@ from weaviate.local.storage.collection import ONLY, Collection, History
 from weaviate.local.storage.columns import MultiVector
 from weaviate.local.storage.partition import Partition, StoredObject
 from weaviate.local.storage.store import Journal, Store
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
 
 APPLICATION = 0x57564C4D
 FORMAT = 1

@@ -3,14 +3,11 @@
 This is kept in memory only, so it is lost when a file is closed.
 """
 
-from __future__ import annotations
-
 from functools import partial
-from typing import TYPE_CHECKING, Any, Literal
+from typing import Any, Literal
 
-if TYPE_CHECKING:
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.partition import Partition, StoredObject
+from weaviate.local.storage.collection import Collection
+from weaviate.local.storage.partition import Partition, StoredObject
 
 type StateIndex = Literal["count", "indexNullState", "indexPropertyLength"]
 _REFERENCE_INDEXES: tuple[StateIndex, ...] = ("count", "indexNullState", "indexPropertyLength")

@@ -1,22 +1,17 @@
 """The data of a local server. The store applies every change in memory, and records it in the journal."""
 
-from __future__ import annotations
-
 import threading
+from array import array
+from collections.abc import Callable, Generator, Iterable, Mapping
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from weaviate._core.arguments import release_numbers
+from weaviate._core.server_faults import Fault
 from weaviate.local.exchange import VERSION, Refusal, ServerError
 from weaviate.local.storage.collection import ONLY, Collection, History
 from weaviate.local.storage.partition import Partition, StoredObject
 from weaviate.local.storage.stale_states import follow_references
-
-if TYPE_CHECKING:
-    from array import array
-    from collections.abc import Callable, Generator, Iterable, Mapping
-
-    from weaviate._core.server_faults import Fault
 
 
 class Journal:

@@ -1,26 +1,20 @@
 """`client.schema.property`: add properties to existing classes."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any, cast
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from os import PathLike
+from typing import Any, cast
 
 from weaviate._core.arguments import class_name_of
 from weaviate._server.aliases import through_alias
 from weaviate._server.catalog import read_classes
 from weaviate._server.definition_checks import DefinitionChecks
 from weaviate._server.schema_calls import add_property
+from weaviate.connect.connection import Connection
+from weaviate.connect.flow import Flow
 from weaviate.connect.json_source import json_object
 from weaviate.exceptions import SchemaValidationException
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping, Sequence
-    from os import PathLike
-
-    from weaviate.connect.connection import Connection
-    from weaviate.connect.flow import Flow
-    from weaviate.schema.types import PropertySettings
-    from weaviate.types import AnyDict, ClassName
-
+from weaviate.schema.types import PropertySettings
+from weaviate.types import AnyDict, ClassName
 
 _OTHER_LANGUAGES = {
     f"{name}{brackets}": f"{correct}{brackets}"
