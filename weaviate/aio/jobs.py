@@ -19,7 +19,7 @@ from weaviate.batch._engine.task_engine import TaskEngine
 from weaviate.batch.results import ImportResult, UpdateResult
 from weaviate.connect.connection import AsyncConnection
 from weaviate.connect.flow import BackgroundTasks, Flow
-from weaviate.files.jobs.job_runs import _LOG, T, _is_input_error
+from weaviate.files.jobs.job_runs import _LOG, _is_input_error
 from weaviate.files.jobs.missing_objects import missing_objects_of
 from weaviate.files.jobs.waiting import TaskWaiting, cleaning_up, reads_files
 from weaviate.files.options.import_request import UpdateArguments

@@ -7,7 +7,7 @@ import sys
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from functools import partial
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from weaviate._gaps.index_flush import hurried_connection
 from weaviate._gaps.index_gaps import checking_connection
@@ -30,7 +30,6 @@ if TYPE_CHECKING:
     from weaviate.files.jobs.row_import import RowImport
     from weaviate.files.sinks.lanes import Lane
 
-T = TypeVar("T")
 
 _LOG = logging.getLogger("weaviate")
 
