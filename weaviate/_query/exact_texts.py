@@ -159,12 +159,13 @@ class TextCondition:
         """Return a filter that finds a text of only stop words or punctuation, which Equal rejects."""
         if not self.has_known_words or self.definition["tokenization"] == "trigram":
             return True
+        if not has_filterable_index(self.definition):  # Like would still find an updated object by its old words
+            return True
         if words := [word for word in Analyzer.of(self.definition).tokens(text) if word]:
             end = "" if release >= _FIRST_WITH_STOPWORDS_IN_LIKE else "*"
             return self._condition("Like", Words(" ".join(word + end for word in words)))
         has_one_text = self.is_split and not self.is_list and len(self.path) == 1
-        # A searchable index alone still finds an updated object by its old words.
-        if finds_blanks and has_one_text and release >= FIRST_WITH_NOT and has_filterable_index(self.definition):
+        if finds_blanks and has_one_text and release >= FIRST_WITH_NOT:
             return combined("Not", self._condition("Like", Words("*")))
         return True
 

@@ -18,6 +18,7 @@ import weaviate
 from tests.search.program_parts import build_index, built, reload_tenant, without_definitions, write
 from tests.support import servers
 from tests.support.definitions import prop, rows_in, uid
+from tests.support.expiring_classes import typed
 from tests.support.servers import NEWEST, WITHOUT_GRAPHQL, since
 from tests.support.stand_ins import client_of
 from weaviate._core import server_faults as faults
@@ -960,6 +961,25 @@ def test_a_write_leaves_out_the_objects_whose_cross_references_match_only_by_old
         assert [each["properties"].get("n") for each in client.data_object.iterate("Post")] == [None, 1, 1, None, None]
         client.batch.delete_objects("Post", by_topic("Like", "s*"))
         assert [each["id"] for each in client.data_object.iterate("Post")] == [uid(1), uid(4), uid(5)]
+
+
+def test_a_typed_stop_word_does_not_match_a_list_by_its_old_words(server):
+    settings = {"PERSISTENCE_LSM_MAX_SEGMENT_SIZE": "1", "PERSISTENCE_MAX_REUSE_WAL_SIZE": "0"}
+    countries = prop("countries", "text[]", indexFilterable=False)
+    definition = {"class": "Trip", "properties": [countries], "multiTenancyConfig": {"enabled": True}}
+    trip = typed(definition)
+    with weaviate.Client(server(NEWEST, settings).url) as root:
+        root.schema.create_class(definition)
+        root.schema.add_class_tenants("Trip", [weaviate.Tenant("shop")])
+        client = root.with_options(tenant="shop")
+        client.data_object.create({"countries": ["IS"]}, "Trip", uid(2))
+        for country in "IS", "DE":
+            client.batch.import_objects([{"countries": [country]}], "Trip", uuid=lambda _: uid(1))
+            reload_tenant(root, "Trip", "shop")
+
+        assert client.query.get(trip).with_where(trip.countries.contains_any(["IS"])).count() == 1
+        elsewhere = client.query.get(trip).with_where(trip.countries.contains_none(["IS"])).do()
+        assert [each.countries for each in elsewhere] == [["DE"]]
 
 
 def test_a_write_in_parts_spares_an_object_that_matches_only_by_old_words(server):
