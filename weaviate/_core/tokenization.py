@@ -38,6 +38,12 @@ class WholeField(Whole):
     __slots__ = ()
 
 
+class Alternatives(list[Whole]):
+    """The texts of several `==` that `any_of` has joined into one ContainsAny."""
+
+    __slots__ = ()
+
+
 @dataclass(frozen=True, slots=True)
 class Analyzer:
     """Splits the texts of a property into tokens, as the server does.

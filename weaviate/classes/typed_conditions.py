@@ -8,7 +8,7 @@ from functools import reduce
 from typing import Any, Generic, NoReturn, cast
 
 from weaviate._core.arguments import class_name_of
-from weaviate._core.tokenization import Whole
+from weaviate._core.tokenization import Alternatives, Whole
 from weaviate.classes.property import TypedProperty, original_of
 from weaviate.classes.property_paths import R, Selectable, first_property
 from weaviate.classes.record import Model
@@ -118,7 +118,7 @@ def _as_one(equalities: list[Condition[R]]) -> Condition[R]:
     first, *others = equalities
     if not others:
         return first
-    texts = [each.content["valueText"] for each in equalities]
+    texts = Alternatives(each.content["valueText"] for each in equalities)
     sources = tuple(source for each in equalities for source in each._sources)
     return Condition(first.content | {"operator": "ContainsAny", "valueText": texts}, sources)
 

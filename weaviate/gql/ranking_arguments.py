@@ -23,7 +23,7 @@ from typing import (
 from graphql import ValueNode
 
 from weaviate._core.arguments import decay_origin
-from weaviate._core.tokenization import Words
+from weaviate._core.tokenization import Alternatives, Words
 from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.argument_checker import ArgumentChecker, Check, default_checker, string_value, wrong_type
@@ -184,6 +184,18 @@ def _check_filter(content: Any, path: str) -> None:
         raise QueryValueError(f"{path} can't match by the words of {name}: {_WHOLE_VALUES}")
 
 
+def _with_equalities(content: Any) -> Any:
+    """Return a filter with each `==` that `any_of` has joined, because the server refuses ContainsAny in a boost."""
+    where = getattr(content, "content", content)
+    if not is_mapping(where):
+        return content
+    if isinstance(texts := where.get("valueText"), Alternatives):
+        return {"operator": "Or", "operands": [{**where, "operator": "Equal", "valueText": text} for text in texts]}
+    if is_list_or_tuple(operands := where.get("operands")):
+        return {**where, "operands": [*map(_with_equalities, operands)]}
+    return content
+
+
 def _is_own_property(name: str) -> bool:
     """Return False for the path of a uuid, a timestamp, a length, and a nested or referenced property."""
     return not (name in METADATA or name.startswith("len(") or "." in name)
@@ -245,7 +257,7 @@ def _check(name: str, has_more: bool) -> Check:
     checks: dict[str, Check] = {
         "Duration": _duration_value,
         "Property": _property_value,
-        "Where": lambda value, path: where_node(value, filters, path),
+        "Where": lambda value, path: where_node(_with_equalities(value), filters, path),
     }
     checker = ArgumentChecker(tables, validation="off" if has_more else "schema", checks=checks)
     return checker.check(_add_type(_ARGUMENTS[name], tables))

@@ -10,6 +10,7 @@ from tests.search.program_parts import lowered
 from tests.support.definitions import prop, stored, uid
 from tests.support.expiring_classes import typed
 from tests.support.stand_ins import DisguisedLocalMode
+from weaviate import boost
 from weaviate.classes import any_of
 from weaviate.local.server_settings import Settings
 
@@ -185,3 +186,15 @@ def test_any_of_joins_the_equalities_on_one_text():
     assert len(accounts.sent("Aggregate")) == 2
     joined = any_of([Account.plan == "a", is_first, has_word, Account.plan == "b"])
     assert joined.content == (Account.plan.contains_any(["a", "b"]) | is_first | has_word).content
+
+
+def test_a_boost_takes_the_equalities_that_any_of_has_joined():
+    client = weaviate.Client(":memory:")
+    client.schema.create_class(ACCOUNT)
+    for n, plan in enumerate(["Free", "Pro", "Trial", "Team"]):
+        client.data_object.create({"n": n, "plan": plan}, "Account", vector=[1, n / 100])
+    is_paid = any_of([Account.plan == "Pro", Account.plan == "Team"]) & (Account.n >= 0)
+
+    found = client.query.get(Account).with_near_vector([1, 0]).with_boost(boost.filter(is_paid), weight=0.9).do()
+
+    assert [each.plan for each in found] == ["Pro", "Team", "Free", "Trial"]
