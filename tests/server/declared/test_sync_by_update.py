@@ -6,7 +6,7 @@ from itertools import cycle
 
 import pytest
 
-from tests.support.declared_models import OWN, Model, assert_vectors_fit, vector_of
+from tests.support.declared_models import CHUNK_PROPERTIES, OWN, Model, assert_vectors_fit, vector_of
 from tests.support.definitions import prop
 from weaviate import Embed
 from weaviate.exceptions import BatchError, WriteRefusedError
@@ -220,6 +220,21 @@ class TestNothingIsDeleted:
         assert counts(caught.value.result) == (0, 0, 3, 0)
         assert len(column(client, class_name, "text")) == 6
 
+    def test_if_the_objects_have_random_uuids(self, declare, class_name):
+        client = declare()
+        client.batch.import_objects([row | {"title": "kim"} for row in source(3)], class_name)
+
+        with pytest.raises(WriteRefusedError, match="delete_missing deletes those objects"):
+            sync(client, class_name, source(3))
+
+        assert column(client, class_name, "title") == {"d0": "kim", "d1": "kim", "d2": "kim"}
+
+    def test_after_a_blank_key(self, client, chunk, class_name):
+        with pytest.raises(BatchError, match="the key doc is blank: fill it, or leave this row out"):
+            sync(client, chunk, [*source(4), {"doc": None, "text": "without a key"}], uuid=chunk.doc)
+
+        assert len(column(client, class_name, "text")) == 6
+
     def test_after_an_error_of_the_source(self, client, class_name):
         def cut_off():
             yield from source(4, d0="new")
@@ -303,6 +318,24 @@ class TestAShortSource:
 
     def test_may_shrink_the_scope_of_a_filter(self, run):
         assert run(source(1), {"path": ["position"], "operator": "GreaterThanEqual", "valueInt": 0}) == 19
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
+@pytest.mark.since("1.39")
+@pytest.mark.filterwarnings("ignore:Weaviate returns or counts expired objects")
+@pytest.mark.not_for("memory", "file", "reopened", "http", "http_without_graphql", reason="it deletes them by itself")
+def test_expired_objects_do_not_make_a_source_short(declare, class_name):
+    expiry = {"enabled": True, "deleteOn": "ends", "defaultTtl": 0, "filterExpiredObjects": True}
+    client = declare(properties=[*CHUNK_PROPERTIES, prop("ends", "date")], objectTtlConfig=expiry)
+    rows = [row | {"ends": f"{2100 if row['position'] < 8 else 2020}-01-01T00:00:00Z"} for row in source(20)]
+    client.batch.import_objects(rows, class_name, uuid="doc")
+
+    with pytest.raises(WriteRefusedError, match="from 8 objects to 3"):
+        sync(client, class_name, rows[:3])
+    sync(client, class_name, rows[:8])
+
+    assert column(client, class_name, "position") == {f"d{number}": number for number in range(8)}
 
 
 def sync_beside_a_writer(syncing, editing, name, model, size):

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from weaviate._core.arguments import batched, count_text
+from weaviate._core.definitions import expiry_filter, expiry_property
 from weaviate._core.uuids import CONTENT, PackedUuids
 from weaviate._given.typed_checks import check_typed_arguments
 from weaviate._scan.delete_results import count_of
@@ -50,13 +51,15 @@ class MissingObjects:
         check_typed_arguments(job.request.given_class, job.request.delete_missing)
         self._used = PackedUuids()
         self._listed = set[str]()
+        self._definition: JsonObject = {}
 
     def list_scope(self) -> Flow[None]:
         """Note the objects that may be deleted. A class or tenant that does not exist has none."""
         found = yield from look_up_class(self._name)
         if not found.may_exist:
             return
-        yield from _refuse_patterns_of_words(self._where, self._name, found.definition or {})
+        self._definition = found.definition or {}
+        yield from _refuse_patterns_of_words(self._where, self._name, self._definition)
         try:
             self._listed = yield from self._list()
         except WeaviateBaseError as error:
@@ -107,21 +110,35 @@ class MissingObjects:
                 f"Nothing was deleted. If you mean that, call {self._call_that_deletes_all()}"
             )
         if self._where is None and 2 * len(missing) > before:
-            self._refuse_short_source(before)
+            yield from self._refuse_short_source(before, missing)
         if self._job.is_dry:
             self.deleted = len(missing)
         else:
             yield from self._delete(sorted(missing))
 
-    def _refuse_short_source(self, before: int) -> None:
+    def _refuse_short_source(self, before: int, missing: set[str]) -> Flow[None]:
         """Raise if less than half as many objects would be left. A source that was cut off looks complete."""
         after = len(set(self._used))
-        if before >= _FEWEST_GUARDED and 2 * after < before and _MASS_DELETE not in self._job.connection.accepted:
+        if before < _FEWEST_GUARDED or 2 * after >= before or _MASS_DELETE in self._job.connection.accepted:
+            return
+        before -= yield from self._count_expired(missing)
+        if 2 * after < before:
             place = self._name if self._tenant is None else f"the tenant {self._tenant!r} of {self._name}"
             raise WriteRefusedError(
                 f"delete_missing would shrink {place} from {before:,} objects to {after:,}, so the source may be "
                 f"incomplete. Nothing was deleted. If you mean it, use {way_to_accept(_MASS_DELETE)}"
             )
+
+    def _count_expired(self, uuids: set[str]) -> Flow[int]:
+        """Return how many of these objects are hidden already. A complete source may well lack them."""
+        from weaviate._query.stages import QueryApi
+
+        if not expiry_filter(self._definition):
+            return 0
+        date = expiry_property(self._definition)
+        queries = QueryApi(self._job.connection)
+        shown = yield from queries.among(self._name, self._tenant, sorted(uuids), selected=[date] if date else [])
+        return len(uuids) - len(shown)
 
     def _call_that_deletes_all(self) -> str:
         tenant = "" if self._tenant is None else f", tenant={self._tenant!r}"

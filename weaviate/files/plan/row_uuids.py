@@ -131,6 +131,9 @@ class RowUuids:
         """
         if self._has_named_key:
             raise ValueError(f"the key {self._plan.names.uuid} is blank: fill it, or import this row without uuid=")
+        is_named = self._plan.request.uuid and not callable(self._plan.request.uuid)
+        if self.needs_key and is_named and self._plan.names.uuid in self._plan.columns:
+            raise ValueError(f"the key {self._plan.names.uuid} is blank: fill it, or leave this row out")
         uuid = self.random_or_raise()
         if self.has_key:
             self.keyless.append(position)

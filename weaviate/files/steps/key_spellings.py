@@ -308,13 +308,15 @@ class KeySpellings:
         columns = request.key_parts or [self._column]
         parts = ", ".join(self._key_in(item, column) for column in columns)
         call = f'key_uuid("FormerName", {parts})' if self._compound else f'generate_uuid5({parts}, "FormerName")'
+        anyway = f'To add the rows anyway, write "{name}" there, or name no key.'
+        if request.delete_missing is not None:
+            anyway = f'If you write "{name}" there, delete_missing deletes those objects, with all their values.'
         return (
             f"{name} has objects whose uuids are not derived from {' and '.join(columns)} as this call derives them, "
             f"such as {uuid} with the {self._property} {shortened(key)}. Rows with such keys "
             f"{'become duplicates' if request.creates else 'are not found'}. This happens if the objects were created "
             "with random uuids, after a copy from another class, or if keys are spelled in another way. "
-            f"Give each row the uuid of its object: for a copy, uuid=lambda row: {call}. "
-            f'To add the rows anyway, write "{name}" there, or name no key.'
+            f"Give each row the uuid of its object: for a copy, uuid=lambda row: {call}. {anyway}"
         )
 
 
