@@ -242,7 +242,7 @@ def _changes_text(write: Write, stored: JsonObject | None, definition: JsonObjec
         new = given.get(name)
         if new is None and not write.traits.is_whole:
             continue
-        if (list(new) if is_list_or_tuple(new) else new) != old:
+        if marks.plain({name: new}) != {name: old}:  # a UUID, a date or an enum is sent as a text
             return True
     return False
 

@@ -1,5 +1,10 @@
 """A dict that is read, edited and written back keeps its references and its own vectors as they were."""
 
+from datetime import date
+from enum import Enum
+from uuid import UUID
+
+import numpy as np
 import pytest
 
 from tests.support.definitions import ONE, THREE, TWO, prop, stored
@@ -8,6 +13,7 @@ from tests.support.stand_ins import DisguisedLocalMode, answer
 VECTOR = [1.0, 2.0]
 POST = [
     prop("title", "text"),
+    prop("tags", "text[]"),
     prop("likes", "int"),
     prop("seen", "date"),
     prop("owner", "uuid"),
@@ -89,6 +95,24 @@ def test_a_replacement_keeps_the_own_vector(client, change):
     client.data_object.replace(read(client) | change, "Post", ONE)
 
     assert (read(client).items() >= change.items(), vector(client)) == (True, VECTOR)
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        {"title": UUID(TWO)},
+        {"title": date(2026, 1, 1)},
+        {"title": Enum("Topic", {"TIDES": "tides"}).TIDES},
+        {"tags": np.array(["sea", "moon"])},
+    ],
+    ids=["uuid", "date", "enum", "array"],
+)
+def test_a_value_that_is_sent_as_the_stored_text_keeps_the_own_vector(client, values):
+    client.data_object.replace(values, "Post", ONE, VECTOR)
+
+    client.data_object.replace(values | {"likes": 2}, "Post", ONE)
+
+    assert (read(client)["likes"], vector(client)) == (2, VECTOR)
 
 
 @pytest.mark.parametrize("values", [{"title": "Waves"}, {"Title": "Waves"}, {"title": None}, {"likes": 2}], ids=str)
