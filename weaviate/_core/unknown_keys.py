@@ -113,6 +113,8 @@ _EVERYDAY = frozenset(
 
 _DEFAULTS: Mapping[str, object] = {
     "distance": "cosine",
+    "ef": -1,
+    "efConstruction": 128,
     "skip": False,
     "vectorizeClassName": True,
     "vectorizePropertyName": False,

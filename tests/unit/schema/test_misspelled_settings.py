@@ -172,6 +172,7 @@ def test_a_misspelled_setting_creates_no_class(local, call, settings, meant):
     [
         {"keywords": [], "vectorizeClassName": True},
         {"descripton": "Notes"},
+        {"ef": -1, "efConstruction": 128},
         {"properties": [TITLE | {"cardinality": "atMostOne", "index": True}]},
         {"properties": [TITLE | {"tokenisation": "field", "tokenization": "field"}]},
         {"distance": "cosine", "moduleConfig": {"text2vec-openai": {"skip": False, "vectorizePropertyName": False}}},
