@@ -10,10 +10,10 @@ then holds it until all earlier rows are finished, and sends it once more.
 """
 
 import math
-from collections.abc import Callable, Generator, Iterable
+from collections.abc import Callable, Generator, Iterable, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from typing import Literal
+from typing import Literal, Protocol
 
 from weaviate._gaps.index_ledger import IndexLedger
 from weaviate._objects.kept_vectors import ReadRefusedError
@@ -22,12 +22,11 @@ from weaviate._server.patience import Attempts, Patience, may_be_stored, outage_
 from weaviate.batch._engine.sizing import Pacer
 from weaviate.batch._engine.unclear_outcomes import log_late_write, may_land_late
 from weaviate.batch.results import FailedItem
-from weaviate.connect.flow import Pause, Steps
+from weaviate.connect.flow import Flow, Pause, Steps
 from weaviate.exceptions import UnauthorizedException, WeaviateBaseError, WriteRefusedError
 from weaviate.files.import_report import ROW_ERRORS
 from weaviate.files.options.import_request import UpdateArguments
 from weaviate.files.sinks.patches import Change, Patches
-from weaviate.files.steps.stored_changes import StoredChanges
 from weaviate.types import JsonObject
 
 type _Outcome = Literal["created", "updated", "unchanged"] | _Failure
@@ -94,6 +93,18 @@ class _Failure:
         return f"{self.error} The object may have {self.placeholders} in place of None. Repeat its update."
 
 
+class ChangeFilter(Protocol):
+    """Takes out of changes what their objects have already."""
+
+    def compare(self, changes: list[Change]) -> Flow[list[Change]]:
+        """Return the changes without the values that are stored."""
+        ...
+
+    def count_unchanged(self, changes: Sequence[Change]) -> None:
+        """Record the changes that needed no request."""
+        ...
+
+
 class Lanes:
     """Does no I/O itself. It calls `start` to run the requests of a lane in a background thread or task."""
 
@@ -101,7 +112,7 @@ class Lanes:
         self,
         arguments: UpdateArguments,
         patches: Patches,
-        stored: StoredChanges,
+        stored: ChangeFilter,
         start: Callable[[Lane, Steps[None]], None],
         patience: Patience,
     ) -> None:

@@ -35,7 +35,7 @@ from weaviate._server.catalog import when_loaded
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._write import marks, rules
 from weaviate._write.imported_rows import ImportedRow, given_fields, lacking_fields, unreadable
-from weaviate._write.write import Target
+from weaviate._write.write import Target, Traits
 from weaviate.connect.flow import Flow
 from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
 from weaviate.files.plan.import_plan import DUMPED_UUID
@@ -335,10 +335,10 @@ class DoubtfulRows:
         if self._plan.has_dumped_uuids:
             for row in read.part.rows:
                 if row.__class__ is dict and is_uuid(uuid := row.get(DUMPED_UUID)):
-                    yield ImportedRow(read_uuid(uuid), {}, None, None, marks.COPY, key_column=DUMPED_UUID)
+                    yield ImportedRow(read_uuid(uuid), {}, None, Traits(), marks.COPY, key_column=DUMPED_UUID)
         for item in read.part.items:
             if item.__class__ is not dict and (uuid := read_uuid_of(item, self._plan.request.tenant)):
-                yield ImportedRow(uuid, {}, None, None, marks.COPY)
+                yield ImportedRow(uuid, {}, None, Traits(), marks.COPY)
 
     def keyed(self, read: ReadPart) -> Iterator[ImportedRow]:
         """Yield the rows with a key whose stored objects must be read."""
@@ -354,7 +354,7 @@ class DoubtfulRows:
                     uuid,
                     values,
                     None,
-                    None,
+                    Traits(),
                     found,
                     lacking_properties=properties,
                     lacking_fields=fields,
