@@ -1,7 +1,8 @@
 """The lookups that show whether the words of a condition find other texts than its whole values do."""
 
 import re
-from collections.abc import Iterable, Sequence
+from collections import Counter
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -173,29 +174,56 @@ def _lists_with(server: LookUps, text: TextCondition, item: str, where: JsonObje
     return sum(group["meta"]["count"] for group in groups if group["groupedBy"]["value"] == item)
 
 
-def compared(server: LookUps, text: TextCondition, where: Simplified) -> StageFlow[tuple[PackedUuids, PackedUuids]]:
-    """Read the texts of all matches of `where`. Return the uuids of those that satisfy a condition, and of the rest."""
-    matches, others = PackedUuids(), PackedUuids()
+def compared(
+    server: LookUps, text: TextCondition, where: Simplified, wants_matches: Callable[[int, int], bool]
+) -> StageFlow[tuple[PackedUuids, bool]]:
+    """Read the texts of all matches of `where`. Return the uuids that satisfy a condition and True, or the rest.
+
+    `wants_matches` chooses the side by the numbers of both. A side that seems unwanted and far larger is not kept.
+    """
+    sides = {True: PackedUuids(), False: PackedUuids()}
+    numbers = Counter[bool]()
 
     def compare(rows: Iterable[JsonObject]) -> None:
         verdicts = [(row, text.matches(row)) for row in rows]
-        matches.extend(uuids_of(row for row, is_match in verdicts if is_match))
-        others.extend(uuids_of(row for row, is_match in verdicts if not is_match))
+        numbers.update(is_match for _, is_match in verdicts)
+        likely = wants_matches(numbers[True], numbers[False])
+        if likely in sides and numbers[not likely] > numbers[likely] + MOST_RESULTS:
+            sides.pop(not likely, None)
+        for side, uuids in sides.items():
+            uuids.extend(uuids_of(row for row, is_match in verdicts if is_match == side))
 
+    yield from _read_texts(server, text, where, compare)
+    wanted = wants_matches(numbers[True], numbers[False])
+    if wanted in sides:
+        return sides[wanted], wanted
+    return (yield from compared(server, text, where, lambda _matches, _others: wanted))  # the first pages misled
+
+
+def count_compared(server: LookUps, text: TextCondition, where: Simplified) -> StageFlow[int]:
+    """Read the texts of all matches of `where`, and return how many satisfy a condition."""
+    numbers: list[int] = []
+    yield from _read_texts(server, text, where, lambda rows: numbers.append(sum(map(text.matches, rows))))
+    return sum(numbers)
+
+
+def _read_texts(
+    server: LookUps, text: TextCondition, where: Simplified, take_page: Callable[[Iterable[JsonObject]], None]
+) -> StageFlow[None]:
     given = None if where is True else as_filter(where, server.release)
     number = yield from server.count(given)
     if number < MOST_RESULTS:
         # Expired objects leave a page short, so only the count shows that the page had room for all matches.
         rows, limit = yield from server.first_rows(with_expiry_and_uuid(server, text.selection), where=given)
         if max(number, len(rows)) < limit:
-            compare(rows)
-            return matches, others
+            take_page(rows)
+            return
     from weaviate._scan.match_finder import TextReader  # which sends its pages through the stages
 
-    pages = TextReader(server.connection, server.class_name, server.tenant, given, ExactFilter(text.clause, [text]))
+    exact = ExactFilter(text.clause, [text])
+    pages = TextReader(server.connection, server.class_name, server.tenant, given, exact, number)
     while (page := (yield from pages.next_rows())) is not None:
-        compare(page.values())
-    return matches, others
+        take_page(page.values())
 
 
 def as_filter(where: Simplified, release: Release) -> JsonObject:

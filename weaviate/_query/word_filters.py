@@ -7,7 +7,6 @@ from functools import cached_property
 from weaviate._core.objects import RANGES
 from weaviate._core.server_faults import Release
 from weaviate._core.tokenization import Words
-from weaviate._core.uuids import PackedUuids
 from weaviate._query.conditions import FIRST_WITH_NOT, by_uuids, combined, condition, listed, negation
 from weaviate._query.exact_texts import Simplified, TextCondition, joined
 from weaviate._query.look_ups import FEW
@@ -54,26 +53,29 @@ class WordFilter:
             return text.clause
         return joined("Or", [self._without_words, text.with_words(self.excluded, self.release)])
 
-    def naming_matches(self, uuids: Iterable[str]) -> Simplified:
-        """Return the right filter, given the `undecided` objects that match. No other such object can match later."""
+    def naming(self, uuids: Iterable[str], *, are_matches: bool) -> Simplified:
+        """Return the right filter, given the `undecided` objects that match, or those that don't."""
+        return self._naming_matches(uuids) if are_matches else self._naming_others(uuids)
+
+    def prefers_matches(self, matches: int, others: int) -> bool:
+        """Return True if the filter is cheaper with the uuids of this many matches than with those of the others."""
+        # Without Not, each uuid is a condition of its own, for which the server copies a list of all objects.
+        may_negate = self.release >= FIRST_WITH_NOT or others <= FEW // 4
+        return matches <= others or not may_negate
+
+    def _naming_matches(self, uuids: Iterable[str]) -> Simplified:
+        """Return a filter that no other `undecided` object can match later."""
         decided = self.by_words
         if not self.is_negative:
             decided = joined("And", [decided, joined("Not", [self.doubted])])
         return joined("Or", [decided, joined("And", [self.undecided, by_uuids(uuids)])])
 
-    def naming_others(self, uuids: Iterable[str]) -> Simplified:
-        """Return the right filter, given the `undecided` objects that don't match."""
+    def _naming_others(self, uuids: Iterable[str]) -> Simplified:
         wider = joined("Or", [self.by_words, self.undecided]) if self.is_negative else self.by_words
         named = by_uuids(uuids)
         if self.release >= FIRST_WITH_NOT:
             return joined("And", [wider, negation(named)])
         return joined("And", [wider, *(condition("_id", "NotEqual", valueText=uuid) for uuid in _values(named))])
-
-    def naming_fewer(self, matches: PackedUuids, others: PackedUuids) -> Simplified:
-        """Return the right filter with the shorter list of uuids."""
-        # Without Not, each uuid is a condition of its own, for which the server copies a list of all objects.
-        may_negate = self.release >= FIRST_WITH_NOT or len(others) <= FEW // 4
-        return self.naming_others(others) if may_negate and len(others) < len(matches) else self.naming_matches(matches)
 
     def beside(self, others: Iterable[str], *, are_all: bool) -> WordFilter:
         """Return the filter for candidates that also have the texts `others`, and no further ones if `are_all`."""

@@ -339,12 +339,22 @@ class MatchFinder:
 
 
 class TextReader(MatchFinder):
-    """Reads all matches of a filter with the texts that `exact` selects. The caller compares them."""
+    """Reads all matches of a filter with the texts that `exact` selects. The caller compares them.
+
+    `number` is the number of the matches, if the caller has counted them. It only chooses the size of the first page.
+    """
 
     def __init__(
-        self, connection: BaseConnection, name: str, tenant: str | None, where: JsonObject | None, exact: ExactFilter
+        self,
+        connection: BaseConnection,
+        name: str,
+        tenant: str | None,
+        where: JsonObject | None,
+        exact: ExactFilter,
+        number: int | None = None,
     ) -> None:
         super().__init__(connection, name, tenant, where, exact, None)
+        self._number = number
         self._rest: UuidRange | None = None
         # The server evaluates the whole filter again for each page, so the pages are as large as it allows.
         self._limit = MOST_RESULTS - 1
@@ -352,7 +362,8 @@ class TextReader(MatchFinder):
     def next_rows(self) -> Flow[Mapping[str, Any] | None]:
         """Return the next page of rows by their uuids, or None after the last page."""
         if self._rest is None:  # a count costs less than a first page that overflows
-            number = yield from self._queries.count(self._name, self._tenant, self._where, as_written=True)
+            if (number := self._number) is None:
+                number = yield from self._queries.count(self._name, self._tenant, self._where, as_written=True)
             self._rest = UuidRange(step=END if number <= self._limit else _step(number, END, self._limit))
         if self._rest.start >= END:
             return None

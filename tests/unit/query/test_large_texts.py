@@ -113,6 +113,23 @@ def test_a_sum_beside_another_spelling_names_the_fewer_objects(frequent, rare):
     assert uid(STEP) not in query
 
 
+def test_a_sum_names_the_fewer_objects_also_if_they_all_come_first():
+    accounts = Accounts(["open"] * 2 * MOST + ["Open"] * 3 * MOST)
+
+    assert accounts.total(Account.plan == "open") == sum(range(2 * MOST))
+    (query,) = accounts.sent("sum")
+    assert uid(STEP) in query
+    assert uid(2 * MOST * STEP) not in query
+
+
+def test_the_candidates_are_counted_once_before_they_are_read():
+    accounts = Accounts(["open", "Open"] * MOST)
+
+    accounts.total(Account.plan == "open")
+
+    assert len(accounts.sent("{meta{count}}")) == 1
+
+
 def test_both_spellings_may_have_more_objects_than_one_query_lists():
     accounts = Accounts(["open", "Open"] * (MOST + 1))
 
@@ -175,6 +192,15 @@ def test_a_delete_reaches_matches_that_follow_more_candidates_than_one_query_lis
 
     assert preview["results"]["matches"] == result["results"]["successful"] == MOST + 1
     assert [each["plan"] for each in stored(accounts.direct, "Account").values()] == [other] * (MOST + 1)
+
+
+def test_a_delete_whose_sample_has_another_text_sends_no_aggregate():
+    accounts = Accounts(["docs/guide.pdf"] + [f"docs/v{number}/guide.pdf" for number in range(MOST)])
+
+    result = accounts.own.batch.delete_objects(Account, Account.plan == "docs/guide.pdf")
+
+    assert result["results"]["successful"] == 1
+    assert accounts.sent("topOccurrences") == []
 
 
 def test_any_of_joins_the_equalities_on_one_text():

@@ -39,6 +39,7 @@ from weaviate._query.stored_texts import (
     Tally,
     as_filter,
     compared,
+    count_compared,
     lists_all_targets,
     most_texts,
     narrowed_by_stored,
@@ -145,14 +146,17 @@ class WholeTexts(Workaround):
             if is_count and (rows := (yield from self._counted(request, words))) is not None:
                 return rows
             scope = _scope(request, words, doubted[doubted.index(words) :])
-            matches, others = yield from compared(self.server, words.text, joined("And", [scope, words.undecided]))
+            undecided = joined("And", [scope, words.undecided])
             if is_count and words.undecided is True and _is_whole_scope(request, words.text):
-                return _with_count(request, (yield request.changed(where=no_object())), len(matches))
-            request = self._with(request, [(words, words.naming_fewer(matches, others))])
+                number = yield from count_compared(self.server, words.text, undecided)
+                return _with_count(request, (yield request.changed(where=no_object())), number)
+            uuids, are_matches = yield from compared(self.server, words.text, undecided, words.prefers_matches)
+            request = self._with(request, [(words, words.naming(uuids, are_matches=are_matches))])
         return (yield from rows_of(request))
 
     def _write(self, request: ClassRequest, filters: Sequence[WordFilter]) -> WorkaroundFlow:
         may_be_few = request.among is None and lists_all_targets(self.server)
+        sample: Rows = []
         if may_be_few and all(_narrows(request, each) for each in filters):
             # The filter can usually stay as it is, and then also finds the uuids that were written in mixed case.
             wider = self._with(request, [(each, each.by_words) for each in filters])
@@ -162,29 +166,33 @@ class WholeTexts(Workaround):
                 return (yield from rows_of(wider.with_checked(uuids_of(sample))))
         replacements: list[tuple[WordFilter, Simplified]] = []
         for words in filters:
-            scope = _scope(request, words, filters)
+            scope, rows = _scope(request, words, filters), sample
             if may_be_few:
                 where = as_filter(joined("And", [scope, words.candidates]), self.server.release)
                 rows, is_complete = yield from rows_with_texts(self.server, words.text.selection, where)
                 if is_complete:
-                    matches = uuids_of(row for row in rows if words.text.matches(row))
-                    others = uuids_of(row for row in rows if not words.text.matches(row))
-                    replacements.append((words, _naming_targets(request, words, matches, others)))
+                    are_matches = _names_matches(request, words)
+                    uuids = uuids_of(row for row in rows if words.text.matches(row) == are_matches)
+                    replacements.append((words, words.naming(uuids, are_matches=are_matches)))
                     continue
             # The words would also match the first other text that is written after the lookup.
             request = replace(request, is_provisional=True)
-            replacements.append((words, (yield from self._for_many_targets(request, words, scope))))
+            replacements.append((words, (yield from self._for_many_targets(request, words, scope, rows))))
         return (yield from rows_of(self._with(request, replacements)))
 
-    def _for_many_targets(self, request: ClassRequest, words: WordFilter, scope: Simplified) -> StageFlow[Simplified]:
-        if words.text.operator not in RANGES:
+    def _for_many_targets(
+        self, request: ClassRequest, words: WordFilter, scope: Simplified, sample: Rows
+    ) -> StageFlow[Simplified]:
+        # An aggregate reads all candidates, to show that they have no other text. A sample may have disproved that.
+        if words.text.operator not in RANGES and (words.is_negative or all(map(words.text.matches, sample))):
             narrower = yield from narrowed_by_stored(self.server, words, scope)
             if narrower.doubted is False and not narrower.excluded:
                 return words.by_words
         if request.may_list and not self._has_doubted_words(request):
             raise NeedsListError
-        sides = yield from compared(self.server, words.text, joined("And", [scope, words.candidates]))
-        return _naming_targets(request, words, *sides)
+        candidates, are_matches = joined("And", [scope, words.candidates]), _names_matches(request, words)
+        uuids, _ = yield from compared(self.server, words.text, candidates, lambda _matches, _others: are_matches)
+        return words.naming(uuids, are_matches=are_matches)
 
     def _has_doubted_words(self, request: ClassRequest) -> bool:
         """Return True if `OtherTexts` checks a write. It would check all candidates of a list, and not only matches."""
@@ -321,13 +329,9 @@ def _is_whole_scope(request: ClassRequest, text: TextCondition) -> bool:
     return all(_is_reliable(each) and "valueDate" not in each for each in others)  # a far date can equal a near one
 
 
-def _naming_targets(
-    request: ClassRequest, words: WordFilter, matches: Iterable[str], others: Iterable[str]
-) -> Simplified:
-    """Return a filter whose uuids name what the write may select, so that it reaches no text that was not compared."""
-    if any(is_negated for each, is_negated in signed_conditions(request.where) if each is words.text.clause):
-        return words.naming_others(others)
-    return words.naming_matches(matches)
+def _names_matches(request: ClassRequest, words: WordFilter) -> bool:
+    """Return False below Not. Uuids must name what a write may select, so that it reaches only compared texts."""
+    return not any(is_negated for each, is_negated in signed_conditions(request.where) if each is words.text.clause)
 
 
 def _is_count(request: ClassRequest) -> bool:
