@@ -4,7 +4,8 @@ Needs the binary of the newest server, as the tests do. One class grows from one
 default tokenization: a frequent value, its other spellings, longer values that contain it, and stop words.
 
 The plain request is the same call with `repairs=False` and a filter dict. It gets a ratio only where its answer is
-right. The memory is the peak of what Python allocates in one call. The exit status is 1 if a call fails.
+right. The memory is how far one call raises the resident memory of the process, and is measured only on Linux.
+The exit status is 1 if a call fails.
 
     python -m benchmarks.bench_growth --sizes 5000,50000 --rounds 1 "count|sort"
 """
@@ -12,19 +13,23 @@ right. The memory is the peak of what Python allocates in one call. The exit sta
 from __future__ import annotations
 
 import argparse
+import ctypes
+import gc
 import heapq
 import logging
+import platform
 import re
 import sys
+import tempfile
 import time
-import tracemalloc
 import warnings
 from collections import Counter
-from collections.abc import Callable, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Generator, Sequence
+from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from functools import partial
+from pathlib import Path
 from statistics import median
 from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import NAMESPACE_OID, uuid5
@@ -46,7 +51,6 @@ if TYPE_CHECKING:
 
 LIMIT = 10
 WORST = 5
-FLUSH_SECONDS = 2
 START = datetime(2020, 1, 1, tzinfo=UTC)
 PLANS = ("Pro",) * 7 + ("Free",) * 9 + ("Pro Plus",) * 3 + ("pro",)
 COUNTRIES = ("DE",) * 9 + ("US",) * 9 + ("IT", "IS", "AT", "FR", "FR")
@@ -332,41 +336,55 @@ def main() -> None:
     parser.add_argument("pattern", nargs="?", default="", help="a regular expression for the names of the rows")
     parser.add_argument("--sizes", default="5000,50000,500000", help="numbers of objects, separated by commas")
     parser.add_argument("--rounds", type=int, default=3, help="how often each call is timed")
+    parser.add_argument("--folder", help="keep the server's data here, so that the next run needs no import")
     options = parser.parse_args()
     release = servers.release_for(servers.NEWEST)
     if release is None:
         sys.exit(f"there is no binary of Weaviate {servers.NEWEST}: scripts/servers downloads it")
     logging.getLogger("weaviate").setLevel(logging.ERROR)  # the tables show the slow queries
     warnings.simplefilter("error", WeaviateWarning)
-    settings = {"PERSISTENCE_MEMTABLES_FLUSH_DIRTY_AFTER_SECONDS": str(FLUSH_SECONDS)}
     failures = 0
-    rows: list[Row] = []
-    with servers.temporary(servers.NEWEST, settings) as server:
+    with nullcontext(options.folder) if options.folder else tempfile.TemporaryDirectory() as folder:
         for size in sorted(int(size) for size in options.sizes.split(",")):
-            with weaviate.Client(server.url, timeout_config=(10, 600)) as client:  # which has cached nothing
-                grow(client, rows, size)
-                results = measure_all(client, rows, options.pattern, options.rounds)
+            with started(Path(folder)) as client:  # the server flushes its indexes when it stops
+                grow(client, size)
+            with started(Path(folder)) as client:
+                results = measure_all(client, size, options.pattern, options.rounds)
             print_results(results, f"Weaviate {release} with {size:,} objects, median wall time in milliseconds")
             failures += sum(bool(result.problem) for result in results)
     sys.exit(f"{failures} calls failed" if failures else 0)
 
 
-def grow(client: weaviate.Client, rows: list[Row], size: int) -> None:
-    """Add objects to the class and to `rows`, and give the server time to flush and compact its indexes."""
-    if not rows:
+@contextmanager
+def started(folder: Path) -> Generator[weaviate.Client]:
+    """Run a server with the data in a folder, and yield a new client for it."""
+    server = servers.start(servers.NEWEST, folder)
+    try:
+        with weaviate.Client(server.url, timeout_config=(10, 600)) as client:
+            yield client
+    finally:
+        server.database.stop()
+
+
+def grow(client: weaviate.Client, size: int) -> None:
+    """Add objects until the class has this many."""
+    if not client.schema.exists("Ticket"):
         client.schema.create_class(DEFINITION)
-    added = [row(number) for number in range(len(rows), size)]
+    stored = COUNT.send(client, None)
+    if stored > size:
+        sys.exit(f"the folder has {stored:,} objects, which is more than {size:,}: choose another folder or size")
     with client.batch(batch_size=2000, dynamic=False) as batch:
-        for values in map(as_object, added):
+        for number in range(stored, size):
+            values = as_object(row(number))
             uuid, vector = values.pop("id"), values.pop("vector")
             batch.add_data_object(values, "Ticket", uuid, vector)
-    rows += added
-    PAGE.send(client, None)  # so that the memory of the first call does not include the modules that it imports
-    time.sleep(2 * FLUSH_SECONDS + len(added) / 20_000)
 
 
-def measure_all(client: weaviate.Client, rows: Sequence[Row], pattern: str, rounds: int) -> list[Result]:
+def measure_all(client: weaviate.Client, size: int, pattern: str, rounds: int) -> list[Result]:
     """Measure the calls whose names match a pattern."""
+    PAGE.send(client, None)  # the server loads the shard, and the client imports its modules
+    rows = [row(number) for number in range(size)]
+    gc.freeze()  # or each full collection in a call would visit these rows
     results: list[Result] = []
     for given, actions in CALLS:
         matches = [each for each in rows if given.matches(each)]
@@ -389,25 +407,42 @@ def measure(
     matches: Sequence[Row],
     rounds: int,
 ) -> None:
-    """Check a call, and time it in turns with the plain request. The first call fills the client's caches."""
+    """Check a call, and time it in turns with the plain request. The checked call is the first round."""
+    answers: list[Any] = []
     default = partial(action.send, client, where)
-    tracemalloc.start()
-    try:
-        answer = default()
-        result.megabytes = tracemalloc.get_traced_memory()[1] / 2**20
-    finally:
-        tracemalloc.stop()
-    if not action.is_right(answer, matches):
-        result.problem = f"the answer is wrong: {answer!r:.200}"
+    reset_peak()
+    before = peak_megabytes()
+    times = [milliseconds(lambda: answers.append(default()))]
+    result.megabytes = peak_megabytes() - before
+    if not action.is_right(answers[0], matches):
+        result.problem = f"the answer is wrong: {answers[0]!r:.200}"
         return
     plain = partial(action.send, client.with_options(repairs=False), None if where is None else as_dict(where))
-    is_plain_right = False
+    plain_times: list[float] = []
     if action is not WITHIN_DISTANCE:  # the server would never end that request
         with suppress(WeaviateBaseError, ValueError, Warning):
-            is_plain_right = action.is_right(plain(), matches)
-    times = [(milliseconds(default), milliseconds(plain) if is_plain_right else 0) for _ in range(rounds)]
-    result.default, plain_time = (median(each) for each in zip(*times, strict=True))
-    result.plain = plain_time or None
+            plain_time = milliseconds(lambda: answers.append(plain()))
+            plain_times = [plain_time] if action.is_right(answers[1], matches) else []
+    for _ in range(rounds - 1):
+        times.append(milliseconds(default))
+        if plain_times:
+            plain_times.append(milliseconds(plain))
+    result.default, result.plain = median(times), median(plain_times) if plain_times else None
+
+
+def reset_peak() -> None:
+    """Return free memory to Linux, so that no call reuses it unseen, and make what is left the peak."""
+    gc.collect()
+    if platform.libc_ver()[0] == "glibc":
+        ctypes.CDLL(None).malloc_trim(0)
+    if sys.platform == "linux":
+        Path("/proc/self/clear_refs").write_text("5")
+
+
+def peak_megabytes() -> float:
+    """Return the peak of the resident memory since `reset_peak`, or 0 without Linux. tracemalloc would slow calls."""
+    lines = Path("/proc/self/status").read_text().splitlines() if sys.platform == "linux" else []
+    return sum(int(line.split()[1]) for line in lines if line.startswith("VmHWM")) / 2**10
 
 
 def as_dict(where: Condition[Ticket]) -> JsonObject:
