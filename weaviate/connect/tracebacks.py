@@ -12,7 +12,7 @@ from typing import cast
 
 _PACKAGE = __name__.partition(".")[0]
 _HANDLERS = (
-    *(f"{_PACKAGE}.{name}." for name in ("connect", "client", "batch.senders", "embedded", "gateway")),
+    *(f"{_PACKAGE}.{name}." for name in ("connect", "client", "batch._engine.senders", "embedded", "gateway")),
     *("httpx2.", "httpcore2.", "httpx.", "httpcore.", "h11.", "h2.", "anyio.", "aiohttp.", "asyncio.", "ssl."),
 )
 """The modules and packages that handle credentials or requests."""
