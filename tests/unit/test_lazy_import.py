@@ -304,3 +304,74 @@ def test_a_child_that_is_forked_during_the_first_query_of_another_thread_can_que
 
     assert done.stdout == "{Get{Article(limit:1){title}}}\n"
     assert done.stderr == ""
+
+
+FORKS = """
+import gc, logging.config, os, signal, sys, threading, warnings, weakref
+import weaviate
+
+warnings.simplefilter("ignore", DeprecationWarning)
+signal.alarm(60)
+
+def fork():
+    if (child := os.fork()) == 0:
+        os._exit(0)
+    os.waitpid(child, 0)
+"""
+
+FORK_IN_A_FUNCTION = """
+def start_a_worker():
+    pipe = threading.Event()
+    fork()
+    return weakref.ref(pipe)
+
+weaviate.Client(":memory:")
+gc.disable()
+assert start_a_worker()() is None
+"""
+
+FORK_IN_AN_IMPORT_HOOK = """
+class Builder:
+    def find_spec(self, name, path, target=None):
+        fork()
+
+weaviate.Client(":memory:")
+sys.meta_path.insert(0, Builder())
+import colorsys
+"""
+
+FORK_WHILE_LOGGING_IS_CONFIGURED = """
+is_in_client, is_configuring, is_forking = threading.Event(), threading.Event(), threading.Event()
+os.register_at_fork(before=is_forking.set)  # it runs after the client's hook, and before that of logging
+weaviate.Client(":memory:")
+
+class SlowText:
+    def __str__(self):
+        is_in_client.set()
+        threading.Event().wait()
+
+def handler():
+    is_configuring.set()
+    is_forking.wait()
+    import colorsys
+    return logging.NullHandler()
+
+threading.Thread(target=weaviate.util.generate_uuid5, args=[SlowText()], daemon=True).start()
+is_in_client.wait()
+threading.Thread(target=logging.config.dictConfig, args=[{"version": 1, "handlers": {"own": {"()": handler}}}]).start()
+is_configuring.wait()
+fork()
+"""
+
+
+@pytest.mark.stress
+@forks
+@pytest.mark.parametrize(
+    "program",
+    [FORK_IN_A_FUNCTION, FORK_IN_AN_IMPORT_HOOK, FORK_WHILE_LOGGING_IS_CONFIGURED],
+    ids=["it frees the caller's variables", "in an import hook", "while logging is configured"],
+)
+def test_a_client_does_not_disturb_a_fork(program):
+    done = run_python("-c", FORKS + program)
+
+    assert (done.returncode, done.stderr) == (0, "")

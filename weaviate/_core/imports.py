@@ -15,11 +15,11 @@ import os
 import sys
 import time
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import suppress
 from functools import cache
 from importlib import import_module
 from importlib.machinery import ModuleSpec
 from importlib.util import find_spec
+from threading import get_ident
 from types import CodeType, FrameType, ModuleType
 from typing import Any
 
@@ -94,6 +94,9 @@ def lazy_names(package: str, **modules: Sequence[str]) -> tuple[Callable[[str], 
 _FORK_SECONDS = 5
 """The longest wait of a fork. The import may itself be waiting for the thread that forks."""
 
+_LOCK_HOLDERS: set[int] = set()
+"""The thread for whose fork `_finish_imports` holds the import lock. A thread can also hold it for its own import."""
+
 
 @cache
 def finish_imports_before_forks() -> None:
@@ -114,17 +117,22 @@ def _finish_imports() -> None:
         _imp.release_lock()
         time.sleep(0.005)
         _imp.acquire_lock()
+    if any("logging" in packages for packages in _packages_of_other_threads()):
+        _imp.release_lock()  # the fork needs the lock of `logging` next, and `dictConfig` imports while it holds that
+    else:
+        _LOCK_HOLDERS.add(get_ident())
 
 
 def _allow_imports() -> None:
-    with suppress(RuntimeError):  # `_finish_imports` has not taken the lock
+    if get_ident() in _LOCK_HOLDERS:
+        _LOCK_HOLDERS.clear()
         _imp.release_lock()
 
 
 def _packages_of_other_threads() -> list[list[str]]:
     """Return, for each other thread, the package of each function that it is running. The innermost comes first."""
-    frames = sys._current_frames().values()  # pyright: ignore[reportPrivateUsage]
-    return [_packages_in(frame) for frame in frames if frame is not sys._getframe()]  # pyright: ignore[reportPrivateUsage]
+    # A variable with the frames would be a cycle, and keep the variables of all callers alive, such as open pipes.
+    return [_packages_in(frame) for frame in sys._current_frames().values() if frame is not sys._getframe()]  # pyright: ignore[reportPrivateUsage]
 
 
 def _packages_in(frame: FrameType | None) -> list[str]:
