@@ -8,7 +8,7 @@ FOR_TEXTS = {
     "weaviate._query.stored_texts._TEXTS_IN_RANGE": 12,
     "weaviate._query.stored_texts.FEW": 2,
     "weaviate._query.stored_texts.MOST_RESULTS": 12,
-    "weaviate._scan.match_finder.MOST_RESULTS": 40,
+    "weaviate._query.match_finder.MOST_RESULTS": 40,
     # A page is not among its first candidates.
     "weaviate._query.workarounds.whole_texts._FIRST_CANDIDATES": 5,
     "weaviate._query.workarounds.whole_texts._GROWTH": 2,
@@ -39,8 +39,8 @@ LOWERED = FOR_TEXTS | {
     # Jobs take several pages, and check ranges in the client.
     "weaviate._query.stages.QueryApi._uuids_at_once": 20,
     "weaviate._scan.object_reader._UUIDS_PER_PAGE": 20,
-    "weaviate._scan.match_finder._SAMPLE": 20,
-    "weaviate._scan.match_finder._OBJECT_COST": 0,
-    "weaviate._scan.match_finder._REQUEST_COST": 0,
+    "weaviate._query.match_finder._SAMPLE": 20,
+    "weaviate._query.match_finder._OBJECT_COST": 0,
+    "weaviate._query.match_finder._REQUEST_COST": 0,
 }
 """The values for `program_parts.lowered`. A name that the client no longer has fails every run."""

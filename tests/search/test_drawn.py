@@ -77,7 +77,7 @@ def test_a_small_class_is_scanned_like_a_large_one(weaviate_server, monkeypatch)
     call = Iterate(where={"path": ["stars"], "operator": "LessThan", "valueInt": 3}, options={"batch_size": 5})
     assert outcome_of(call, {}, weaviate_server.url, weaviate_server.version) == "right"
 
-    monkeypatch.setattr("weaviate._scan.match_finder.order_value", lambda value, _: value or 0)
+    monkeypatch.setattr("weaviate._query.match_finder.order_value", lambda value, _: value or 0)
 
     assert outcome_of(call, {}, weaviate_server.url, weaviate_server.version) == "worse than plain"
 

@@ -33,6 +33,7 @@ from weaviate._query.conditions import (
 )
 from weaviate._query.exact_texts import ExactFilter, Simplified, TextCondition, joined
 from weaviate._query.look_ups import FEW, UUID, LookUps, uuids_of
+from weaviate._query.match_finder import TextReader
 from weaviate._query.staged_query import StageFlow
 from weaviate._query.word_filters import WordFilter
 from weaviate.search.thresholds import MOST_RESULTS
@@ -218,10 +219,8 @@ def _read_texts(
         if max(number, len(rows)) < limit:
             take_page(rows)
             return
-    from weaviate._scan.match_finder import TextReader  # which sends its pages through the stages
-
-    exact = ExactFilter(text.clause, [text])
-    pages = TextReader(server.connection, server.class_name, server.tenant, given, exact, number)
+    queries, exact = server.query.context.job_queries(server.connection), ExactFilter(text.clause, [text])
+    pages = TextReader(server.connection, queries, server.class_name, server.tenant, given, exact, number)
     while (page := (yield from pages.next_rows())) is not None:
         take_page(page.values())
 

@@ -98,7 +98,8 @@ class Deletion:
         `exact` compares texts as whole values.
         """
         from weaviate._query.exact_texts import NeedsListError, TextCheck
-        from weaviate._scan.match_finder import TextReader
+        from weaviate._query.match_finder import TextReader
+        from weaviate._query.stages import QueryApi
         from weaviate.gql.where import rest_where  # imports of objects need no graphql-core
 
         check_type(dry_run, bool, "dry_run")
@@ -108,7 +109,7 @@ class Deletion:
         if exact is None and "by-words" in self.connection.accepted:
             exact = False
         if exact is None or check_type(exact, bool, "exact"):
-            reader = partial(TextReader, self.connection, self.class_name, self.tenant)
+            reader = partial(TextReader, self.connection, QueryApi(self.connection), self.class_name, self.tenant)
             given = replace(given, text_check=TextCheck(reader))
         yield from self._read_ahead()
         with suppress(NeedsListError):

@@ -25,7 +25,7 @@ from weaviate._objects.expired_objects import living_objects
 from weaviate._objects.object_messages import can_search, search_objects, with_found_vectors
 from weaviate._objects.object_origin import page_with_default_vectors, typed_page, with_tenant
 from weaviate._objects.tenant_list import TenantPager
-from weaviate._scan.uuid_ranges import END, UuidRange
+from weaviate._query.uuid_ranges import END, UuidRange
 from weaviate._server.catalog import Catalog, ClassReads, is_hidden, read_class
 from weaviate._server.error_texts import lower_limit
 from weaviate._server.patience import Patience
@@ -40,8 +40,8 @@ from weaviate.types import AnyDict, ClassName, JsonObject
 
 if TYPE_CHECKING:
     from weaviate._query.exact_texts import ExactFilter, TextCheck, TextCondition
+    from weaviate._query.match_finder import MatchFinder
     from weaviate._scan.hidden_matches import HiddenMatches
-    from weaviate._scan.match_finder import MatchFinder
     from weaviate._scan.reconciliation import Purpose, Reconciliation
     from weaviate.classes.expressions import Condition, Selectable
     from weaviate.connect.protobuf import messages
@@ -287,10 +287,19 @@ class ObjectReader:
     def _finder(self) -> MatchFinder | None:
         if self._where is None:
             return None
-        from weaviate._scan.match_finder import MatchFinder
+        from weaviate._query.match_finder import MatchFinder
+        from weaviate._query.stages import QueryApi
 
+        queries = QueryApi(self._connection)
         return MatchFinder(
-            self._connection, self.name, self.tenant, self.candidates, self._exact, self._hidden, self._text_check
+            self._connection,
+            queries,
+            self.name,
+            self.tenant,
+            self.candidates,
+            self._exact,
+            self._hidden,
+            self._text_check,
         )
 
     @cached_property
@@ -504,8 +513,9 @@ class WriteTargets(ObjectReader):
     ) -> None:
         from weaviate._query.conditions import conditions
         from weaviate._query.exact_texts import TextCheck
+        from weaviate._query.match_finder import TextReader
+        from weaviate._query.stages import QueryApi
         from weaviate._scan.hidden_matches import HiddenMatches
-        from weaviate._scan.match_finder import TextReader
 
         super().__init__(
             connection,
@@ -519,7 +529,8 @@ class WriteTargets(ObjectReader):
             patience=patience,
         )
         if exact or (exact is None and "by-words" not in connection.accepted):
-            self._text_check = TextCheck(partial(TextReader, connection, self.name, tenant), is_exact=bool(exact))
+            reader = partial(TextReader, connection, QueryApi(connection), self.name, tenant)
+            self._text_check = TextCheck(reader, is_exact=bool(exact))
         self.read_only_uuids()
         self._expired = HiddenMatches(
             connection, self.name, tenant, self._where, deletes=deletes, definition=definition
@@ -574,7 +585,8 @@ class WriteTargets(ObjectReader):
                 return
 
     def _read_all(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page]:
-        from weaviate._scan.match_finder import MatchFinder
+        from weaviate._query.match_finder import MatchFinder
+        from weaviate._query.stages import QueryApi
 
         # The list of a class has its expired objects, and queries don't. GraphQL needs the right to read the class.
         may_ask = self._connection.apis.has_search_messages
@@ -583,7 +595,8 @@ class WriteTargets(ObjectReader):
             page = yield from super()._read_all(part, columns)
             if not self._pager.hides_expired:
                 return page
-        self._finder = MatchFinder(self._connection, self.name, self.tenant, None, None, self._hidden)
+        queries = QueryApi(self._connection)
+        self._finder = MatchFinder(self._connection, queries, self.name, self.tenant, None, None, self._hidden)
         return (yield from self._read_matches(part, self._finder, columns))
 
 

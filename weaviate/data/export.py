@@ -14,8 +14,8 @@ from weaviate._core.objects import as_array, with_default_vector, with_each_vect
 from weaviate._core.terminal import is_shown, progress_bar
 from weaviate._objects.arrow_columns import ArrowColumns, ArrowTable, unpacked
 from weaviate._objects.object_origin import typed_page
+from weaviate._query.uuid_ranges import UuidRange, UuidRanges
 from weaviate._scan.object_reader import ObjectReader, Page
-from weaviate._scan.uuid_ranges import UuidRange, UuidRanges
 from weaviate.connect.connection import AsyncConnection, Connection
 from weaviate.connect.flow import BackgroundTasks, BackgroundThreads
 from weaviate.types import ClassName, JsonObject

@@ -289,3 +289,9 @@ def is_batch(item: object) -> bool:
     This checks the name of the type, because importing the type would load the query builder.
     """
     return item.__class__.__name__ == "ObjectBatch" and hasattr(item, "to_dicts")
+
+
+def in_pages[T](items: Sequence[T]) -> list[Sequence[T]]:
+    """Split the rows or uuids of a large lookup into equal pages of at least `SURVEYED_ROWS`."""
+    pages = max(1, len(items) // SURVEYED_ROWS)
+    return [items[len(items) * page // pages : len(items) * (page + 1) // pages] for page in range(pages)]

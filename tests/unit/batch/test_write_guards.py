@@ -188,8 +188,8 @@ def test_an_exact_write_compares_whole_texts(notes, write, given, meant):
 @pytest.fixture
 def _ranges_in_client(monkeypatch):
     monkeypatch.setattr("weaviate._scan.object_reader._UUIDS_PER_PAGE", 2)
-    monkeypatch.setattr("weaviate._scan.match_finder._OBJECT_COST", 0)
-    monkeypatch.setattr("weaviate._scan.match_finder._REQUEST_COST", 0)
+    monkeypatch.setattr("weaviate._query.match_finder._OBJECT_COST", 0)
+    monkeypatch.setattr("weaviate._query.match_finder._REQUEST_COST", 0)
 
 
 @each_write

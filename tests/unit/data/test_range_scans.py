@@ -21,8 +21,8 @@ LAST_UUID = "ffffffff-ffff-4fff-bfff-ffffffffffff"
 @pytest.fixture(autouse=True)
 def _ranges_in_client(monkeypatch):
     monkeypatch.setattr("weaviate._scan.object_reader._UUIDS_PER_PAGE", 5)
-    monkeypatch.setattr("weaviate._scan.match_finder._OBJECT_COST", 0)
-    monkeypatch.setattr("weaviate._scan.match_finder._REQUEST_COST", 0)
+    monkeypatch.setattr("weaviate._query.match_finder._OBJECT_COST", 0)
+    monkeypatch.setattr("weaviate._query.match_finder._REQUEST_COST", 0)
 
 
 class Files(DisguisedLocalMode):

@@ -35,7 +35,7 @@ from weaviate._server.patience import may_pass
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.flow import Flow
 from weaviate.files.import_report import ROW_ERRORS, Note
-from weaviate.files.rows import SURVEYED_ROWS
+from weaviate.files.rows import in_pages
 from weaviate.files.steps.destination import ReadPart
 from weaviate.files.steps.job_context import JobContext
 from weaviate.types import JsonObject
@@ -73,12 +73,6 @@ class _Unread(NamedTuple):
     """Stands for the vector of an object that was read without it."""
 
     uuid: str
-
-
-def in_pages[T](items: Sequence[T]) -> list[Sequence[T]]:
-    """Split the rows or uuids of a large lookup into equal pages of at least `SURVEYED_ROWS`."""
-    pages = max(1, len(items) // SURVEYED_ROWS)
-    return [items[len(items) * page // pages : len(items) * (page + 1) // pages] for page in range(pages)]
 
 
 def may_count_vectors(job: JobContext, rows: int) -> bool:

@@ -26,8 +26,8 @@ from weaviate._query.stages import QueryApi
 from weaviate.connect.flow import Flow, concurrently
 from weaviate.connect.message_api import RefusedCall
 from weaviate.exceptions import WeaviateBaseError
+from weaviate.files.rows import in_pages
 from weaviate.files.steps.job_context import JobContext
-from weaviate.files.steps.reused_vectors import in_pages
 from weaviate.files.steps.uuid_look_up import is_unanswerable
 from weaviate.gql.get import GetQuery
 from weaviate.search.filters import uuid_filter

@@ -1,13 +1,11 @@
 """Finds all matches of a filter, one range of uuids at a time, because the server's cursor accepts no filter."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from itertools import product
 from math import inf
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple, Protocol
 
 from weaviate._core.definitions import data_type_of, expiry_filter, expiry_property, has_range_index, properties_by_name
 from weaviate._core.objects import COMPARISONS, RANGES
@@ -27,9 +25,9 @@ from weaviate._query.conditions import (
     required_filters,
 )
 from weaviate._query.exact_texts import ExactFilter, TextCheck
-from weaviate._query.stages import QueryApi, RightFilter
+from weaviate._query.job_queries import JobQueries, RightFilter
+from weaviate._query.uuid_ranges import END, UuidRange, boundary, prefixes
 from weaviate._query.workarounds.int_look_ups import LARGEST, SMALLEST, large_ranges
-from weaviate._scan.uuid_ranges import END, UuidRange, boundary, prefixes
 from weaviate._server.catalog import Catalog, look_up_class
 from weaviate._server.error_texts import lower_limit
 from weaviate.connect.base_connection import BaseConnection
@@ -38,9 +36,6 @@ from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLEr
 from weaviate.search.thresholds import MOST_RESULTS
 from weaviate.types import JsonObject
 from weaviate.warnings import warn_caller
-
-if TYPE_CHECKING:
-    from weaviate._scan.hidden_matches import HiddenMatches
 
 type ReadObjects = Callable[[JsonObject, int], Flow[list[JsonObject] | None]]
 """A function that returns complete objects for a filter and a limit, or None if it can't read them."""
@@ -76,6 +71,20 @@ class Matches(NamedTuple):
     step: int
 
 
+class ExpiredMatches(Protocol):
+    """Finds the matches of a write that queries hide, because they have expired."""
+
+    def rows(
+        self, where: JsonObject | None, shown: Collection[str], paths: Sequence[list[str]]
+    ) -> Flow[dict[str, JsonObject]]:
+        """Return by uuid the matches besides those `shown`, with the values at these paths."""
+        ...
+
+    def among(self, where: JsonObject, uuids: Collection[str]) -> Flow[set[str]]:
+        """Return those of the `uuids` that are such matches."""
+        ...
+
+
 class MatchFinder:
     """Finds the matches of a validated filter, one range of uuids at a time.
 
@@ -87,14 +96,15 @@ class MatchFinder:
     def __init__(
         self,
         connection: BaseConnection,
+        queries: JobQueries,
         name: str,
         tenant: str | None,
         where: JsonObject | None,
         exact: ExactFilter | None,
-        hidden: HiddenMatches | None,
+        hidden: ExpiredMatches | None,
         text_check: TextCheck | None = None,
     ) -> None:
-        self._queries = QueryApi(connection)
+        self._queries = queries
         self._catalog = Catalog.of(connection)
         self._name = name
         self._tenant = tenant
@@ -347,13 +357,14 @@ class TextReader(MatchFinder):
     def __init__(
         self,
         connection: BaseConnection,
+        queries: JobQueries,
         name: str,
         tenant: str | None,
         where: JsonObject | None,
         exact: ExactFilter,
         number: int | None = None,
     ) -> None:
-        super().__init__(connection, name, tenant, where, exact, None)
+        super().__init__(connection, queries, name, tenant, where, exact, None)
         self._number = number
         self._rest: UuidRange | None = None
         # The server evaluates the whole filter again for each page, so the pages are as large as it allows.
