@@ -228,9 +228,8 @@ def test_the_server_version_is_in_one_file():
 
 
 def test_it_is_typed_and_holds_nothing_else():
-    others = {
-        path.name for path in GENERATED.rglob("*") if path.is_file() and path.suffix != ".py" and path.suffix != ".pyc"
-    }
+    files = [path for path in GENERATED.rglob("*") if path.is_file() and "__pycache__" not in path.parts]
+    others = {path.name for path in files if path.suffix != ".py"}
 
     assert others == {"checked.pyi", "computed_body.pyi", "py.typed"}
 
