@@ -62,7 +62,7 @@ def _is_filled(value: object) -> bool:
     return not (value in ([], {}) or is_blank(value))
 
 
-def _filled(stored: JsonObject) -> JsonObject:
+def filled_values(stored: JsonObject) -> JsonObject:
     """Return the values that an object can lose."""
     return {name: value for name, value in section(stored, "properties").items() if _is_filled(value)}
 
@@ -121,7 +121,7 @@ def _lost_fields(row: ImportedRow, item: JsonObject, stored: JsonObject) -> Iter
 def _refuse_other_record(target: Target, write: Write) -> Flow[None]:
     """Many sources count their `id` from 1. So an equal `id` proves nothing, unless the call names it as the key."""
     row = cast("ImportedRow", write)
-    filled = _filled((yield from _stored(target, row)))
+    filled = filled_values((yield from _stored(target, row)))
     definition = yield from target.definition()
     # A value for an empty property is no loss, and other references make no other record.
     names = filled.keys() - {*row.lacking_properties} - reference_targets(definition).keys()
@@ -150,7 +150,7 @@ def _refuse_erasure(target: Target, write: Write) -> Flow[None]:
     """Keeping the values would double the references that a program adds after each import, and keep stale vectors."""
     row = cast("ImportedRow", write)
     stored = yield from _stored(target, row)
-    lost = sorted(_filled(stored).keys() & row.lacking_properties)
+    lost = sorted(filled_values(stored).keys() & row.lacking_properties)
     lost += map(vector_title, sorted(vectors_of(stored).keys() & row.lacking_vectors))
     if lost:
         raise WriteRefusedError(
@@ -158,7 +158,7 @@ def _refuse_erasure(target: Target, write: Write) -> Flow[None]:
             f"the rows have, use {_SYNC if row.is_of_sync else _UPDATE}. To replace whole objects, pass {REPLACE}"
         )
     known = properties_by_name((yield from target.definition())) if row.lacking_fields else {}
-    if lost := sorted(path for item in known.values() for path in _lost_fields(row, item, _filled(stored))):
+    if lost := sorted(path for item in known.values() for path in _lost_fields(row, item, filled_values(stored))):
         # An update is no way out, because the server replaces a nested value as a whole.
         raise WriteRefusedError(
             f"a row would erase {', '.join(lost)} of the stored object {row.uuid}. Give a nested object all its "

@@ -1,5 +1,6 @@
 """An update by key writes and embeds only what has changed, and leaves the application's properties alone."""
 
+import re
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from itertools import cycle
@@ -318,6 +319,61 @@ class TestAShortSource:
 
     def test_may_shrink_the_scope_of_a_filter(self, run):
         assert run(source(1), {"path": ["position"], "operator": "GreaterThanEqual", "valueInt": 0}) == 19
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
+@pytest.mark.same_on_all_versions
+@pytest.mark.parametrize("job", ["import", "update"])
+class TestAnObjectOfTheApplication:
+    """It has a uuid of its own, which comes after those of the sample."""
+
+    UUID = "ffffffff-0000-4000-8000-000000000000"
+
+    @pytest.fixture
+    def run(self, declare, class_name, job):
+        """Return a function that fills the class, adds the object with these values, and returns its sync."""
+        client = declare(properties=[*CHUNK_PROPERTIES, prop("day", "date")])
+        rows = [row | {"day": f"2026-05-{row['position'] + 1:02}T14:00:00+02:00"} for row in source(25)]
+
+        def prepare(key="doc", **values):
+            client.batch.import_objects(rows[:24], class_name, uuid=key)
+            client.data_object.create(rows[24] | {"day": "2026-05-25T12:00:00Z"} | values, class_name, self.UUID)
+
+            def synced(accept=(), **more):
+                batch = client.with_options(accept=accept).batch
+                given = (row | more for row in rows)
+                if job == "import":
+                    return batch.import_objects(given, class_name, uuid=key, delete_missing="all").deleted
+                return batch.update_objects(class_name, given, uuid=key, upsert=True, delete_missing="all").deleted
+
+            return synced
+
+        prepare.client = client
+        return prepare
+
+    @pytest.mark.parametrize("key", ["doc", "position", "day", ["doc", "day"]], ids=str)
+    def test_stays_with_its_values_if_a_row_has_its_key(self, run, class_name, key):
+        synced, objects = run(key, title="kim"), run.client.data_object
+
+        for _ in range(2):
+            with pytest.raises(WriteRefusedError, match=f"{self.UUID} with title, although a row") as caught:
+                synced()
+
+        assert objects.get_by_id(self.UUID, class_name=class_name)["properties"]["title"] == "kim"
+        advised = re.search(r"leads to the uuid ([\w-]+)", str(caught.value))[1]
+        assert objects.get_by_id(advised, class_name=class_name)["properties"]["doc"] == "d24"
+        assert synced(accept=["erased-values"]) == 1
+
+    def test_is_replaced_if_the_row_has_all_its_values(self, run):
+        assert run()() == 1
+
+    def test_is_replaced_if_the_row_removes_its_value(self, run):
+        assert run(title="kim")(title=None) == 1
+
+    @pytest.mark.parametrize("doc", ["D24", "d24 ", None])
+    def test_is_deleted_if_no_row_has_its_key(self, run, doc):
+        assert run(doc=doc, title="kim")() == 1
 
 
 @pytest.mark.stress

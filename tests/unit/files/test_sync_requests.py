@@ -1,5 +1,7 @@
 """`delete_missing` with the limits of a server, its replicas, its roles and its errors."""
 
+from contextlib import nullcontext
+
 import pytest
 
 import weaviate
@@ -7,10 +9,11 @@ from tests.support.cluster import CLASS, DELETION, LIST, QUERY, ClusterNode, err
 from tests.support.declared_models import chunk_class
 from tests.support.definitions import ONE, prop
 from tests.support.stand_ins import URL
-from weaviate.exceptions import QueryValueError, WeaviateBaseError
+from weaviate.exceptions import QueryValueError, WeaviateBaseError, WriteRefusedError
 from weaviate.local.server_settings import Settings
 from weaviate.util import key_uuid
 
+STRAY = "ffffffff-0000-4000-8000-000000000000"
 SEA = {"path": ["title"], "operator": "Equal", "valueText": "sea"}
 
 
@@ -121,6 +124,54 @@ def test_a_pattern_may_follow_a_reference_to_whole_texts_of_another_class():
     notes.client.batch.import_objects([{"doc": "g", "source": source}], CLASS, uuid="doc", delete_missing=scope)
 
     assert notes.docs() == "acdefg"
+
+
+def notes_with_a_stray(**definition):
+    """Return notes with a vector and a text in the note g, whose uuid does not come from its key."""
+    notes = Notes(**definition)
+    for number in range(20):  # these fill the sample of keys
+        notes.put(f"old {number}")
+    notes.client.data_object.create({"doc": "g", "text": "mine"}, CLASS, STRAY, vector=[1.0, 0.0])
+    return notes
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
+@pytest.mark.parametrize("factor", [1, 3])
+@pytest.mark.parametrize(
+    ("values", "options", "lost"),
+    [
+        ({}, {}, "text, the vector"),
+        ({"text": "new"}, {}, "the vector"),
+        ({"text": "new", "vector": [0.0, 1.0]}, {"if_exists": "skip"}, "text"),
+        ({"text": "new", "vector": [0.0, 1.0]}, {}, None),
+        ({"text": "new", "vector": [0.0, 1.0]}, {"rename": {"text": None}}, None),
+        ({}, {"if_exists": "replace"}, None),
+    ],
+)
+def test_an_import_deletes_the_object_of_a_row_only_if_it_could_replace_it(factor, values, options, lost):
+    notes = notes_with_a_stray(replicationConfig={"factor": factor})
+    client = notes.client.with_options(accept=["mass-delete"])
+
+    for _ in range(2):
+        with pytest.raises(WriteRefusedError, match=f"{STRAY} with {lost}, although") if lost else nullcontext():
+            client.batch.import_objects([{"doc": "g"} | values], CLASS, uuid="doc", delete_missing="all", **options)
+
+    assert client.data_object.exists(STRAY, CLASS) == bool(lost)
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
+@pytest.mark.filterwarnings("ignore:The objects come from one replica")
+def test_an_update_keeps_the_object_of_a_row_if_the_key_may_not_read_the_class():
+    notes = notes_with_a_stray()
+    notes.key = "role"
+    batch = weaviate.Client(URL, transport=notes).with_options(accept=["mass-delete"]).batch
+
+    with pytest.raises(WriteRefusedError, match=f"{STRAY} with text, although"):
+        batch.update_objects(CLASS, [{"doc": "g"}], uuid="doc", upsert=True, delete_missing="all")
+
+    assert notes.client.data_object.exists(STRAY, CLASS)
 
 
 def test_a_function_may_give_several_rows_one_uuid():

@@ -19,12 +19,14 @@ from weaviate.connect.flow import Flow
 from weaviate.connect.transport import extend_message
 from weaviate.exceptions import BatchError, WeaviateBaseError, WriteRefusedError
 from weaviate.files.steps.job_context import JobContext
+from weaviate.files.steps.row_keys import RowKeys
 from weaviate.types import JsonObject
 
 _UUIDS_PER_REQUEST = 1000
 
 _EVERY_OBJECT = {"path": ["id"], "operator": "Like", "valueText": "*"}
 
+_ERASED_VALUES = "erased-values"
 _MASS_DELETE = "mass-delete"
 _FEWEST_GUARDED = 20
 """A class with fewer objects may shrink by any share."""
@@ -38,11 +40,12 @@ def missing_objects_of(job: JobContext) -> MissingObjects | None:
 class MissingObjects:
     """Lists the scope before the source is read, so that an object which another program adds meanwhile stays.
 
-    A dry run only counts what it would delete.
+    A dry run only counts what it would delete. If `keys` is set, the job must add each valid row to it.
     """
 
     def __init__(self, job: JobContext) -> None:
         self.deleted = 0
+        self.keys: RowKeys | None = None
         self._job = job
         self._name = job.request.class_name
         self._tenant = job.request.tenant
@@ -65,6 +68,11 @@ class MissingObjects:
         except WeaviateBaseError as error:
             if not is_tenant_missing(str(error)):
                 raise
+        request = self._job.request
+        has_named_key = request.uuid and request.uuid != CONTENT and not callable(request.uuid)
+        may_erase = request.if_exists == "replace" or _ERASED_VALUES in self._job.connection.accepted
+        if self._listed and has_named_key and not may_erase:
+            self.keys = RowKeys(self._job, self._definition)
 
     def _list(self) -> Flow[set[str]]:
         targets = WriteTargets(
@@ -111,6 +119,7 @@ class MissingObjects:
             )
         if self._where is None and 2 * len(missing) > before:
             yield from self._refuse_short_source(before, missing)
+        yield from self._refuse_objects_with_rows(sorted(missing))
         if self._job.is_dry:
             self.deleted = len(missing)
         else:
@@ -127,6 +136,18 @@ class MissingObjects:
             raise WriteRefusedError(
                 f"delete_missing would shrink {place} from {before:,} objects to {after:,}, so the source may be "
                 f"incomplete. Nothing was deleted. If you mean it, use {way_to_accept(_MASS_DELETE)}"
+            )
+
+    def _refuse_objects_with_rows(self, missing: list[str]) -> Flow[None]:
+        """Raise if an object is missing only because its uuid does not come from its key, and it would lose values."""
+        if self.keys and (losses := (yield from self.keys.losses(missing))):
+            uuid, row_uuid, values = losses[0]
+            others = f" The same holds for {count_text(len(losses) - 1, 'other object')}." if losses[1:] else ""
+            raise WriteRefusedError(
+                f"delete_missing would delete the object {uuid} with {', '.join(values)}, although a row has its key. "
+                f"That key leads to the uuid {row_uuid}.{others} Nothing was deleted. Copy the values there, and "
+                "delete the old object. Create objects with the uuid that weaviate.util.key_uuid returns. "
+                f"To lose the values, use {way_to_accept(_ERASED_VALUES)}"
             )
 
     def _count_expired(self, uuids: set[str]) -> Flow[int]:

@@ -12,10 +12,7 @@ Limits:
 * If uuids can't be looked up in bulk, as in an update from a generator, only the spellings of the sample are tried.
 """
 
-import re
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
-from datetime import UTC, datetime
 from typing import Any, NamedTuple
 
 from weaviate._core.definitions import data_type_of, section
@@ -31,16 +28,15 @@ from weaviate.exceptions import (
     WriteRefusedError,
 )
 from weaviate.files.import_report import Note
-from weaviate.files.plan.row_uuids import CompoundKeyReader
 from weaviate.files.steps.destination import Destination, ReadPart
 from weaviate.files.steps.job_context import JobContext, Step
 from weaviate.files.steps.older_uuids import FormerRows, OlderUuids, may_have_former_rows, report_unread
+from weaviate.files.steps.row_keys import WHOLE_NUMBER, StoredKey
 from weaviate.files.values.cell_formats import ShownCell
 from weaviate.files.values.conversions import NUMBER_TYPES, shortened
 from weaviate.types import JsonObject
 
 _SAMPLED_OBJECTS = 20
-_WHOLE_NUMBER = re.compile(r"(0|-?[1-9]\d{0,14})(?:\.0+)?", re.ASCII)
 
 
 class _Row(NamedTuple):
@@ -73,15 +69,9 @@ class KeySpellings:
     """
 
     def __init__(self, job: JobContext, destination: Destination) -> None:
-        plan = destination.plan
         self._destination = destination
         self._job = job
-        self._column = plan.names.uuid or ""
-        self._compound = CompoundKeyReader(plan, plan.request.key_parts) if plan.request.key_parts else None
-        names = self._compound.names if self._compound else [plan.names.property_of(self._column) or ""]
-        self._types = {name: data_type_of(plan.properties[name]) if name in plan.properties else "" for name in names}
-        """The data types of the key's properties, or "" if they are unknown."""
-        self._property, self._data_type = ("key", "") if self._compound else next(iter(self._types.items()))
+        self._key = StoredKey(destination.plan)
         self._listed: dict[object, list[tuple[str, Any]]] | None = None
         self._forms: list[tuple[str, bool]] = []
         self.other_names: list[str] = []
@@ -98,8 +88,8 @@ class KeySpellings:
         If the server does not allow these reads, report a note and continue, because the writes can still succeed.
         """
         try:
-            may_double = self._compound and self._stays_beside() and all(self._types.values())
-            needs_sample = self._column or may_double or self._has_numbers_in_content()
+            may_double = self._key.compound and self._stays_beside() and all(self._key.types.values())
+            needs_sample = self._key.column or may_double or self._has_numbers_in_content()
             if needs_sample and not (yield from self._read_sample()):
                 return True
             yield from self._read_names()
@@ -155,7 +145,7 @@ class KeySpellings:
     def _read_sample(self) -> Flow[bool]:
         """Read the uuids and keys of a few objects into `sample`. Return False if there are no stored objects."""
         name, tenant = self._destination.class_name, self._destination.tenant
-        properties = [*self._types] if self._column or self._compound else None
+        properties = [*self._key.types] if self._key.column or self._key.compound else None
         try:
             objects = yield from TenantPager(self._job.connection, name, tenant, _SAMPLED_OBJECTS, properties).page("")
         except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
@@ -170,14 +160,8 @@ class KeySpellings:
         return bool(objects)
 
     def _stored_keys(self, objects: Sequence[JsonObject]) -> list[tuple[str, Any]]:
-        keys = ((item["id"], self._key_of(section(item, "properties"))) for item in objects)
+        keys = ((item["id"], self._key.of(section(item, "properties"))) for item in objects)
         return [(uuid, key) for uuid, key in keys if not is_blank(key)]
-
-    def _key_of(self, values: JsonObject) -> Any:
-        """Return the key among the properties of a row or an object, or None. A compound key is one text."""
-        with suppress(ValueError):
-            return self._compound.text(values) if self._compound else values.get(self._property)
-        return None
 
     def uuids_of(self, key: Any) -> list[str]:
         """Return the uuids under which the object with this key may be stored, possibly including the default uuid."""
@@ -194,8 +178,8 @@ class KeySpellings:
 
         Only whole numbers have both spellings. In a text property, "1" and "1.0" are different keys.
         """
-        is_number = not isinstance(key, str) or self._data_type in NUMBER_TYPES
-        if is_number and (whole := _WHOLE_NUMBER.fullmatch(str(key))):
+        is_number = not isinstance(key, str) or self._key.data_type in NUMBER_TYPES
+        if is_number and (whole := WHOLE_NUMBER.fullmatch(str(key))):
             return [derived_uuid(f"{whole[1]}.0" if as_float else whole[1], name) for name, as_float in forms]
         return [derived_uuid(key, name) for name, as_float in forms if not as_float]
 
@@ -210,11 +194,11 @@ class KeySpellings:
             return
         self.strays = self.strays or (yield from self._find_strays(rows, older))
         item: object = next((item for read in parts for item in read.part.items), dict[str, Any]())
-        by_key = {self._comparable(row.key): row for row in rows}
+        by_key = {self._key.comparable(row.key): row for row in rows}
         for uuid, key in [*self.strays, *(yield from self._with_same_keys(rows, older))]:
-            row = by_key.get(self._comparable(key))
+            row = by_key.get(self._key.comparable(key))
             if row and uuid not in row.uuids:
-                if self._stays_beside() and (self._data_type != "text" or row.key == key):
+                if self._stays_beside() and (self._key.data_type != "text" or row.key == key):
                     raise WriteRefusedError(self._describe(uuid, key, item))
                 self._job.say(Note(self._describe(*self.strays[0], item)))
         if 2 * len(self.strays) > len(self.sample):
@@ -225,24 +209,24 @@ class KeySpellings:
         if not (self.strays and self._stays_beside()):
             return []
         existing = yield from older.find([(self._destination, row.uuids) for row in rows])
-        new = {self._comparable(row.key): row.values for row in rows if existing.isdisjoint(row.uuids)}
+        new = {self._key.comparable(row.key): row.values for row in rows if existing.isdisjoint(row.uuids)}
         if new and self._listed is None:
-            found = yield from self._job.look_up.with_keys(self._destination, self._types, new.values())
+            found = yield from self._job.look_up.with_keys(self._destination, self._key.types, new.values())
             if found is not None:
-                keys = ((uuid, self._key_of(values)) for uuid, values in found.items())
-                return [(uuid, key) for uuid, key in keys if self._comparable(key) in new]
+                keys = ((uuid, self._key.of(values)) for uuid, values in found.items())
+                return [(uuid, key) for uuid, key in keys if self._key.comparable(key) in new]
             self._listed = yield from self._list_keys()
         return [stray for key in new for stray in (self._listed or {}).get(key, ())]
 
     def _list_keys(self) -> Flow[dict[object, list[tuple[str, Any]]]]:
         """Read all objects, in place of a search. Return by their keys those that have other uuids."""
         name = self._destination.class_name
-        pager = TenantPager(self._job.connection, name, self._destination.tenant, "auto", [*self._types])
+        pager = TenantPager(self._job.connection, name, self._destination.tenant, "auto", [*self._key.types])
         listed: dict[object, list[tuple[str, Any]]] = {}
         while objects := (yield from self._job.look_up.retry(pager.next_page, name)):
             for uuid, key in self._stored_keys(objects):
                 if uuid not in self.uuids_of(key):
-                    listed.setdefault(self._comparable(key), []).append((uuid, key))
+                    listed.setdefault(self._key.comparable(key), []).append((uuid, key))
         return listed
 
     def _stays_beside(self) -> bool:
@@ -257,8 +241,8 @@ class KeySpellings:
     def _find_strays(self, rows: Sequence[_Row], older: OlderUuids) -> Flow[list[tuple[str, Any]]]:
         """Return the sampled objects whose keys lead to no stored object. `rows` show how the source spells keys."""
         sampled = {uuid for uuid, _ in self.sample}
-        stored = {self._comparable(key): uuid for uuid, key in self.sample}
-        matched = {stored[key]: row.uuids for row in rows if (key := self._comparable(row.key)) in stored}
+        stored = {self._key.comparable(key): uuid for uuid, key in self.sample}
+        matched = {stored[key]: row.uuids for row in rows if (key := self._key.comparable(row.key)) in stored}
         suspects = self._judged_sample(rows) | matched
         suspects = {uuid: candidates for uuid, candidates in suspects.items() if sampled.isdisjoint(candidates)}
         existing = yield from older.find([(self._destination, candidates) for candidates in suspects.values()])
@@ -267,7 +251,7 @@ class KeySpellings:
     def _judged_sample(self, rows: Sequence[_Row]) -> dict[str, list[str]]:
         # A stored date, or 7 for "007", does not show how the rows spell the key. But any spelling gives version 5.
         alike = (row.given == row.key or {*row.uuids[1:]} & {*self.uuids_of(row.key)} for row in rows)
-        are_alike = self._data_type != "date" and all(alike)
+        are_alike = self._key.data_type != "date" and all(alike)
         judged = ((uuid, key) for uuid, key in self.sample if are_alike or uuid[14] != "5")
         return {uuid: self.uuids_of(key) for uuid, key in judged if not is_uuid(key)}
 
@@ -277,22 +261,12 @@ class KeySpellings:
         for read in parts:
             for position, (values, uuid, _) in enumerate(read.entries):
                 if not (isinstance(values, Exception) or request.uses_own_uuid(read.part.given(position))):
-                    given = self._key_of(values) if self._compound else read.part.rows[position].get(self._column)
-                    key = given if self._compound else values.get(self._property, given)
+                    given = (
+                        self._key.of(values) if self._key.compound else read.part.rows[position].get(self._key.column)
+                    )
+                    key = given if self._key.compound else values.get(self._key.name, given)
                     if not is_blank(given):
-                        yield _Row(given, key, [uuid, *self.uuids_of(given)], {self._property: key} | values)
-
-    def _comparable(self, key: Any) -> object:
-        """Normalize a key, so that different spellings of the same date or number are equal."""
-        text = str(key).strip()
-        with suppress(ValueError):
-            if self._data_type == "date":
-                moment = datetime.fromisoformat(text)
-                return moment.replace(tzinfo=moment.tzinfo or UTC)
-            if self._data_type in NUMBER_TYPES:
-                return float(text)
-        whole = _WHOLE_NUMBER.fullmatch(text)
-        return whole[1] if whole else text
+                        yield _Row(given, key, [uuid, *self.uuids_of(given)], {self._key.name: key} | values)
 
     def _key_in(self, item: object, column: str) -> str:
         """Return the Python source that reads a column from a row like `item`, such as `row["isbn"]`, for a message."""
@@ -305,15 +279,15 @@ class KeySpellings:
 
     def _describe(self, uuid: str, key: Any, item: object) -> str:
         name, request = self._destination.class_name, self._destination.plan.request
-        columns = request.key_parts or [self._column]
+        columns = request.key_parts or [self._key.column]
         parts = ", ".join(self._key_in(item, column) for column in columns)
-        call = f'key_uuid("FormerName", {parts})' if self._compound else f'generate_uuid5({parts}, "FormerName")'
+        call = f'key_uuid("FormerName", {parts})' if self._key.compound else f'generate_uuid5({parts}, "FormerName")'
         anyway = f'To add the rows anyway, write "{name}" there, or name no key.'
         if request.delete_missing is not None:
             anyway = f'If you write "{name}" there, delete_missing deletes those objects, with all their values.'
         return (
             f"{name} has objects whose uuids are not derived from {' and '.join(columns)} as this call derives them, "
-            f"such as {uuid} with the {self._property} {shortened(key)}. Rows with such keys "
+            f"such as {uuid} with the {self._key.name} {shortened(key)}. Rows with such keys "
             f"{'become duplicates' if request.creates else 'are not found'}. This happens if the objects were created "
             "with random uuids, after a copy from another class, or if keys are spelled in another way. "
             f"Give each row the uuid of its object: for a copy, uuid=lambda row: {call}. {anyway}"

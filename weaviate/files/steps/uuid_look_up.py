@@ -145,16 +145,20 @@ class UuidLookUp:
             return False
         return True
 
-    def read(self, name: str, tenant: str | None, uuid: str) -> Flow[JsonObject | None]:
+    def read(self, name: str, tenant: str | None, uuid: str, include: str | None = None) -> Flow[JsonObject | None]:
         """Return an object, or None if it does not exist."""
-        get = partial(get_object, uuid, name, consistency_level=self._level, tenant=tenant)
+        get = partial(get_object, uuid, name, include=include, consistency_level=self._level, tenant=tenant)
         return self.retry(lambda: when_loaded(name, get()), name)
 
     def read_each(
-        self, destination: Destination, uuids: Sequence[str], at_once: int = _REQUESTS_AT_ONCE
+        self,
+        destination: Destination,
+        uuids: Sequence[str],
+        at_once: int = _REQUESTS_AT_ONCE,
+        include: str | None = None,
     ) -> Flow[dict[str, JsonObject | None]]:
         """Do as `read` for several objects, and return them by uuid."""
-        flows = [self.read(destination.class_name, destination.tenant, uuid) for uuid in uuids]
+        flows = [self.read(destination.class_name, destination.tenant, uuid, include) for uuid in uuids]
         return dict(zip(uuids, (yield from concurrently(flows, at_once)), strict=True)) if flows else {}
 
     def listed(
