@@ -46,9 +46,8 @@ def needs_ranking(arguments: Mapping[str, ValueNode]) -> bool:
         return False
     if not ("maxVectorDistance" in ends or has_threshold({name: ends})):
         distance = "max_vector_distance" if name == "hybrid" else "distance"
-        raise QueryValueError(
-            f"a {name} search matches every object, so page() needs its depth, {with_depth}, or its {distance}="
-        )
+        reason = "has no fixed number of hits" if name == "hybrid" else "matches every object"
+        raise QueryValueError(f"a {name} search {reason}, so page() needs its depth, {with_depth}, or its {distance}=")
     return True
 
 

@@ -145,7 +145,9 @@ def _union(first: SelectionNode, second: SelectionNode) -> SelectionNode:
     if isinstance(first, FieldNode) and isinstance(second, FieldNode):
         if first.name != second.name or (first.arguments and second.arguments and first.arguments != second.arguments):
             name = (first.alias or first.name).value
-            raise QueryValueError(f"{name!r} is selected twice with different arguments: give one of them an alias")
+            raise QueryValueError(
+                f"{name!r} is selected twice with different arguments: select it once, or send a second query"
+            )
         return FieldNode(
             alias=first.alias,
             name=first.name,

@@ -237,9 +237,12 @@ def test_a_clause_that_a_page_cannot_have_is_refused_before_any_request(weaviate
     ticket = far_ticket
     with closing(Rounds(weaviate_server.url)) as proxy, weaviate.Client(proxy.front.url) as client:
         new = client.query.get(ticket).copy
+        with pytest.raises(QueryValueError, match="select it once"):
+            new().page(ticket.product.agg.top_occurrences(2), ticket.product.agg.top_occurrences(3))
         refused = {
             r"with_hybrid\(..., depth=1000\), or its max_vector_distance=": new().with_hybrid("refund"),
             r"with_near_text\(..., depth=1000\), or its distance=": new().with_near_text("refund"),
+            "hybrid search has no fixed number of hits": new().with_hybrid("refund", alpha=0),
             r"nearVector search matches every object": new().with_near_vector([1, 0], certainty=0),
             "its distance= or certainty=": new().with_near_depth("AAAA", encode=False),
             "with groupBy": new().with_near_vector([1, 0], depth=5).with_group_by([ticket.product], 2, 2),
