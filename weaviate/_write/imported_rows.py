@@ -151,11 +151,14 @@ def _refuse_erasure(target: Target, write: Write) -> Flow[None]:
     row = cast("ImportedRow", write)
     stored = yield from _stored(target, row)
     lost = sorted(filled_values(stored).keys() & row.lacking_properties)
-    lost += map(vector_title, sorted(vectors_of(stored).keys() & row.lacking_vectors))
+    vectors = sorted(vectors_of(stored).keys() & row.lacking_vectors)
+    lost += map(vector_title, vectors)
     if lost:
+        kept = " That keeps a vector even if its text changes, so give such rows new vectors." if vectors else ""
         raise WriteRefusedError(
             f"a row would erase {', '.join(lost)} of the stored object {row.uuid}. To change only the values that "
-            f"the rows have, use {_SYNC if row.is_of_sync else _UPDATE}. To replace whole objects, pass {REPLACE}"
+            f"the rows have, use {_SYNC if row.is_of_sync else _UPDATE}.{kept} "
+            f"To replace whole objects, pass {REPLACE}"
         )
     known = properties_by_name((yield from target.definition())) if row.lacking_fields else {}
     if lost := sorted(path for item in known.values() for path in _lost_fields(row, item, filled_values(stored))):

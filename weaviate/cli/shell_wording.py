@@ -9,6 +9,8 @@ _PHRASES = (
     (r'client\.with_options\(accept=\["([a-z-]+)"\]\)(?:, or --accept \S+ in a command)?', r"--accept \1"),
     (r"batch\.update_objects\([^)]*\) \((--[^)]*)\)", r"\1"),
     (r': with_tenant\("name"\) in a query, tenant="name" in other calls', " with --tenant"),
+    (r", or create it with schema\.add_class_tenants", ". Only the import of an export with its schema adds a tenant"),
+    (r"If you mean that, call batch\.delete_objects\(.*", "Check the file: a command never empties its scope"),
     (r"\bexact=True(?![,)])", "--exact"),
     (r"\bdelete_missing\b", "--delete-missing"),
 )

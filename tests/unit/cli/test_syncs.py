@@ -79,6 +79,27 @@ class TestDeleteMissing:
         assert command(*SYNC, *job, "--delete-missing", "all", *advised_options(refused)).status == 0
         assert len(tickets()) == 1
 
+    @BOTH_JOBS
+    def test_an_empty_file_deletes_nothing(self, command, job):
+        write_rows(0)
+
+        refused = command(*SYNC, *job, "--delete-missing", "all")
+
+        assert (refused.status, len(tickets())) == (1, 20)
+        assert refused.err.rstrip().endswith("Nothing was deleted. Check the file: a command never empties its scope")
+
+    @BOTH_JOBS
+    def test_an_object_with_another_uuid_loses_its_value_only_with_the_option_that_the_error_names(self, command, job):
+        with weaviate.Client(path=LIVE) as client:
+            client.data_object.create({"key": "t20", "owner": "kim"}, "Ticket", "ffffffff-0000-4000-8000-000000000000")
+        write_rows(21)
+
+        for options in (["--dry-run"], []):
+            refused = command(*SYNC, *job, "--delete-missing", "all", *options)
+            assert (refused.status, "with owner, although a row has its key" in refused.err) == (1, True)
+
+        assert "1 deleted" in command(*SYNC, *job, "--delete-missing", "all", *advised_options(refused)).err
+
     def test_the_refusal_of_an_erasure_leads_to_the_sync_that_keeps_the_value(self, command):
         with weaviate.Client(path=LIVE) as client:
             client.batch.update_objects("Ticket", [{"key": "t0", "owner": "kim"}], uuid="key")
@@ -129,6 +150,32 @@ class TestTenants:
 
         with weaviate.Client(path=LIVE) as client:
             assert sorted(each.name for each in client.schema.get_class_tenants("Ticket")) == list(self.TENANTS)
+
+    def test_a_restore_without_the_tenant_creates_no_class(self, command):
+        command("export", "--class", "Ticket", "--tenant", "acme", "--out", "acme.csv", "--url", LIVE)
+        restore = ["import", "acme.csv", "--class", "Ticket", "--url", "new.db"]
+
+        refused = command(*restore)
+
+        assert (refused.status, "name it with --tenant" in refused.err) == (1, True)
+        assert command(*restore, "--tenant", "acme").status == 0
+        assert list(tickets("new.db", tenant="acme")) == ["acme"]
+
+    def test_one_may_become_a_class_with_another_name_which_takes_no_tenant(self, command):
+        command("export", "--class", "Ticket", "--tenant", "acme", "--out", "acme.csv", "--url", LIVE)
+        move = ["import", "acme.csv", "--class", "Acme", "--url", LIVE]
+
+        done, refused = command(*move), command(*move, "--tenant", "acme")
+
+        assert (done.status, "created from its schema, without tenants" in done.err) == (0, True)
+        assert (refused.status, "Give --class the name of a new class" in refused.err) == (1, True)
+
+    def test_an_unknown_one_gets_advice_for_a_command(self, command):
+        write_rows(1)
+
+        done = command(*SYNC, "--tenant", "akme")
+
+        assert (done.status, "Check its name. Only the import of an export" in done.err) == (1, True)
 
     @pytest.mark.parametrize("words", [["export", "--out", "all.jsonl"], ["import", "rows.csv"]])
     def test_a_missing_one_is_asked_for_by_its_option(self, command, words):
