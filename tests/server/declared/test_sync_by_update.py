@@ -3,6 +3,7 @@
 import re
 import threading
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from itertools import cycle
 
 import pytest
@@ -73,6 +74,34 @@ def test_edits_between_the_lookup_and_the_write_stay(connect, client, class_name
 
     assert set(column(client, class_name, "title").values()) == {"last"}
     assert_vectors_fit(client, class_name)
+
+
+def refilled(objects, rows):
+    """Yield the objects in turn, each time with the values of the next row."""
+    for item, row in zip(cycle(objects), rows, strict=False):
+        for name, value in row.items():
+            setattr(item, name, value)
+        yield item
+
+
+@pytest.mark.same_on_all_versions
+def test_a_generator_may_reuse_its_typed_object(client, chunk, class_name):
+    rows = source(6, d2="new")
+
+    assert counts(sync(client, chunk, refilled([chunk(**rows[0])], rows), uuid=chunk.doc)) == (0, 1, 5, 0)
+
+    assert column(client, class_name, "text") == {row["doc"]: row["text"] for row in rows}
+
+
+@pytest.mark.same_on_all_versions
+def test_typed_objects_that_take_turns_never_get_the_values_of_another_row(client, chunk, class_name):
+    rows = source(6)
+
+    with suppress(BatchError):  # a row fails if its object has changed while it waited
+        sync(client, chunk, refilled([chunk(**row) for row in rows[:2]], rows), uuid=chunk.doc)
+
+    stored = {item["id"]: item["properties"]["text"] for item in client.data_object.iterate(class_name)}
+    assert stored == {key_uuid(class_name, row["doc"]): row["text"] for row in rows}
 
 
 def test_a_dry_run_counts_the_same_and_pays_nothing(client, class_name, model):

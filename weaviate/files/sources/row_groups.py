@@ -30,7 +30,11 @@ class RowGroups:
         self._row_of = row_of
         self._batch_size = batch_size or PART_ROWS
         self._compute = request.compute if request.has_functions else None
-        self._holds_typed = bool(request.given_vectors.declared)  # such rows wait for a lookup or the model anyway
+        self._reads_items = request.policy.reads_changes and request.delete_missing is not None
+        """True in the sync of an update, which takes the changes from the objects after they have waited."""
+        # Such rows wait for a lookup or the model anyway.
+        self._holds_typed = bool(request.given_vectors.declared) or self._reads_items
+        self._previous: object = None
         self._count = 0
         self._keeps_items = request.defers_vectors
         self._start_part()
@@ -50,6 +54,9 @@ class RowGroups:
         if row is None:
             item = restored(item)  # the user's functions get the item
             row, kept, can_wait = self._convert(item)
+            if self._reads_items:  # only a generator that has made a second object is trusted not to reuse them
+                can_wait = can_wait and self._previous is not None and item is not self._previous
+                self._previous = item
         if self._compute:
             uuid, vector = self._compute(item) if row.__class__ is dict else (None, None)
             if vector is not None and can_wait:

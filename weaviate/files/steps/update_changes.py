@@ -115,8 +115,11 @@ class Changes:
         model = model_of(item, request.given_class)
         check_declared(model, vector=vector)
         if sent := Sent.of(item):
-            if request.given_vectors.embeds and (read.part.sent_at(position) or sent).revision != sent.revision:
+            has_changed = (read.part.sent_at(position) or sent).revision != sent.revision
+            if has_changed and request.given_vectors.embeds:
                 raise ValueError("the object was changed while it waited for its vector: update it again")
+            if has_changed and request.delete_missing is not None:
+                raise ValueError("the object was changed after the sync had taken it: make a new object for each row")
             return self._of_typed(number, sent, uuid, vector, tenant)
         values = detached(values)
         references = {name: _beacons(name, it) for name, it in values.items() if self._is_reference(read, name, it)}
