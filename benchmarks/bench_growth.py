@@ -419,7 +419,8 @@ def measure(
         return
     plain = partial(action.send, client.with_options(repairs=False), None if where is None else as_dict(where))
     plain_times: list[float] = []
-    if action is not WITHIN_DISTANCE:  # the server would never end that request
+    # The server would never end the plain count, and the plain update would change every object of the class.
+    if action not in (WITHIN_DISTANCE, UPDATE):
         with suppress(WeaviateBaseError, ValueError, Warning):
             plain_time = milliseconds(lambda: answers.append(plain()))
             plain_times = [plain_time] if action.is_right(answers[1], matches) else []
