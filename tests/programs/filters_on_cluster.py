@@ -60,7 +60,7 @@ class Writer:
 
     def __init__(self, cluster, name, seed, *, repairs):
         self.cluster, self.name, self.random = cluster, name, Random(f"{seed} {name}")
-        self.ledger, self.unknown = {}, set()
+        self.ledger, self.unknown, self.ever_failed = {}, set(), set()
         self.calls, self.wrong, self.merged = Counter(), Counter(), 0
         config = weaviate.Config(repairs=repairs, retry=weaviate.Retry(base=0.1))
         key = weaviate.AuthApiKey(KEYS[name])
@@ -77,6 +77,7 @@ class Writer:
                 call(self.random.choice(self.clients))
             except WeaviateBaseError as error:
                 self.calls["refused" if "stale-replica" in str(error) else "failed"] += 1
+                self.ever_failed |= self.unknown
             else:
                 self.calls[call.__name__] += 1
 
@@ -148,6 +149,8 @@ class Writer:
         self.wrong.update({f"objects wrongly {verb}": len(others - patched), f"matches not {verb}": len(missed)})
         for uuid in others:
             print(f"{self.name}: {verb} {self.ledger[uuid]} by {answer['match']['where']}. {self.on_replicas(uuid)}")
+            if uuid in self.ever_failed:
+                print("  An earlier call for that object has failed, and its request may have landed late")
         return others | missed
 
     def on_replicas(self, uuid):

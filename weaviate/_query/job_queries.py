@@ -49,7 +49,7 @@ class JobQueries(Protocol):
         ...
 
     def find(
-        self, name: str, tenant: str | None, where: Any, limit: int, properties: Sequence[str] = ()
+        self, name: str, tenant: str | None, where: Any, limit: int, properties: Sequence[str] = (), level: str = ""
     ) -> Flow[dict[str, JsonObject]]:
         """Return up to `limit` matches by their uuids."""
         ...

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from itertools import product
 from math import inf
 from typing import Any, NamedTuple, Protocol
@@ -39,6 +40,9 @@ from weaviate.warnings import warn_caller
 
 type ReadObjects = Callable[[JsonObject, int], Flow[list[JsonObject] | None]]
 """A function that returns complete objects for a filter and a limit, or None if it can't read them."""
+
+type Confirm = Callable[[Callable[[str], Flow[dict[str, JsonObject]]], int], Flow[dict[str, JsonObject]]]
+"""A function that gets a query for a consistency level and its limit, and returns the rows that replicas confirm."""
 
 _FILLING = 0.7
 """The target number of matches in a range, as a fraction of the limit. A range over the limit must be read again."""
@@ -90,7 +94,7 @@ class MatchFinder:
 
     `hidden` is given if the matches are about to be updated or deleted. With `exact`, the client compares whole texts,
     and `where` is the wider filter that finds the candidates. `where=None` matches all objects. `text_check` is as in
-    `QueryApi.write_filter`.
+    `QueryApi.write_filter`. With `confirm`, each match is confirmed by a quorum.
     """
 
     def __init__(
@@ -103,6 +107,7 @@ class MatchFinder:
         exact: ExactFilter | None,
         hidden: ExpiredMatches | None,
         text_check: TextCheck | None = None,
+        confirm: Confirm | None = None,
     ) -> None:
         self._queries = queries
         self._catalog = Catalog.of(connection)
@@ -112,6 +117,7 @@ class MatchFinder:
         self._exact = exact
         self._hidden = hidden
         self._text_check = text_check
+        self._confirm = confirm
         self._writes = hidden is not None
         self._apis = connection.apis
         self._has_workarounds = connection.repairs and not connection.apis.is_local_mode
@@ -169,9 +175,14 @@ class MatchFinder:
             right = yield from self._queries.read_filter(self._name, self._tenant, where)
         if right.warning:
             warn_caller(right.warning)
-        found = yield from self._queries.find(self._name, self._tenant, right.where, len(uuids))
+        found = yield from self._query(right.where, len(uuids) + 1)
         hidden = (yield from self._hidden.among(right.where, set(uuids) - found.keys())) if self._hidden else ()
         return [*found, *hidden]
+
+    def _query(self, where: JsonObject | None, limit: int, selected: Sequence[str] = ()) -> Flow[dict[str, JsonObject]]:
+        """Return up to `limit` rows by uuid. The caller must not use the matches of a full page."""
+        find = partial(self._queries.find, self._name, self._tenant, where, limit, selected)
+        return find() if self._confirm is None else self._confirm(find, limit)
 
     def _exact_matches(self, rows: dict[str, JsonObject]) -> Flow[dict[str, JsonObject | None]]:
         """Return the candidates that pass the comparison of whole texts, as a dict from uuid to None.
@@ -249,10 +260,10 @@ class MatchFinder:
     ) -> Flow[dict[str, JsonObject] | None]:
         """Return at most `limit + 1` matches as complete objects by uuid.
 
-        Return None if there is no filter, if texts are compared as whole values, if objects can expire, or if
-        `read_objects` is None or returns None. The caller must then use `_read_rows`.
+        Return None if there is no filter, if texts are compared as whole values, if objects can expire, if replicas
+        must confirm the matches, or if `read_objects` is None or returns None. The caller must then use `_read_rows`.
         """
-        if read_objects is None or where is None or self._exact is not None or self._may_expire:
+        if read_objects is None or where is None or self._exact is not None or self._may_expire or self._confirm:
             return None
         objects = yield from read_objects(where, limit + 1)
         return None if objects is None else {item["id"]: item for item in objects}
@@ -291,12 +302,12 @@ class MatchFinder:
             # Queries drop expired objects after the limit is applied, so a short page may be incomplete. Counts
             # include expired objects.
             number = yield from self._queries.count(self._name, self._tenant, where, as_written=True)
-        rows = yield from self._queries.find(self._name, self._tenant, where, limit + 1, selected)
+        rows = yield from self._query(where, limit + 1, selected)
         is_complete = max(number, len(rows)) <= limit
         if len(rows) <= limit < number <= _SAMPLE:
             # A count can also include the old versions of one object, which no smaller range would leave out.
             with suppress(WeaviateGraphQLError):  # the server's QUERY_MAXIMUM_RESULTS may be lower
-                rows = yield from self._queries.find(self._name, self._tenant, where, number + 1, selected)
+                rows = yield from self._query(where, number + 1, selected)
                 is_complete = len(rows) <= limit
         if self._hidden and is_complete and len(rows) < number and EXPIRED_OBJECTS.is_in(self._apis.release):
             paths = [text.path for text in self._exact.texts] if self._exact else []

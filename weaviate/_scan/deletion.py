@@ -233,7 +233,7 @@ class Deletion:
         return {item["id"] for item in objects_of(preview) if item.get("id")}
 
     def _may_match_stale_values(self) -> Flow[bool]:
-        """Return True if the replicas must be compared first.
+        """Return True if the client must list the matches, and let the replicas confirm them.
 
         The server deletes an object everywhere if it matches on any replica that is asked, even by an outdated value:
         https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/replica/finder.go#L203-L218
@@ -258,14 +258,13 @@ class Deletion:
     def _targets_to_list(self, *, repeat: bool | None, exact: bool | None) -> Flow[WriteTargets | None]:
         """Return a reader for the matches, or None if the server may select them itself.
 
-        It may not if whole texts must be compared, or if a replica could not be repaired, because its node may be back
-        at any moment.
+        It may not if whole texts must be compared, or if the class has replicas, because any of them may be stale.
         """
         from weaviate._scan.object_reader import WriteTargets
 
         patience = Patience(self.connection, "the deletion", needs_response=not repeat, retries_timeouts=True)
 
-        def run(step: Callable[[], Flow[bool]]) -> Flow[bool]:
+        def run[T](step: Callable[[], Flow[T]]) -> Flow[T]:
             return patience.retry_flow(step, self.class_name) if repeat or exact else step()  # only a job waits
 
         has_replicas = yield from run(self._may_match_stale_values)
@@ -282,13 +281,7 @@ class Deletion:
             patience=patience,
             deletes=True,
         )
-
-        def must_list() -> Flow[bool]:
-            if is_exact and (yield from targets.exact_filter()) is not None:
-                return True
-            return has_replicas and not (yield from targets.repair_all_replicas())
-
-        return targets if (yield from run(must_list)) else None
+        return targets if has_replicas or (yield from run(targets.exact_filter)) is not None else None
 
     def _delete_listed(self, targets: WriteTargets, *, dry_run: bool, repeat: bool | None) -> Flow[JsonObject]:
         """Delete the objects that `targets` lists, page by page."""
@@ -363,7 +356,10 @@ class Deletion:
             deletion, _ = yield from replace(self, where=wider, text_check=None)._with_workarounds(among=uuids)
         if dry_run:
             return (yield from deletion._dry_run())
-        return (yield from deletion._send())
+        answer = yield from deletion._send()
+        if count_of(answer, "matches") < len(uuids):
+            answer = yield from self._delete_odd_uuids(replace(self, where=wider or self.where), answer, uuids)
+        return answer
 
     def _with_workarounds(self, among: Sequence[str] | None = None) -> Flow[tuple[Deletion, bool]]:
         """Return a deletion whose filter has the workarounds for server bugs, and True if the filter is provisional.

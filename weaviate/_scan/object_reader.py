@@ -29,6 +29,7 @@ from weaviate._query.uuid_ranges import END, UuidRange
 from weaviate._server.catalog import Catalog, ClassReads, is_hidden, read_class
 from weaviate._server.error_texts import lower_limit
 from weaviate._server.patience import Patience
+from weaviate._server.replicas import compares_for_writes
 from weaviate._server.shard_check import ShardCheck
 from weaviate.connect.connection import BaseConnection
 from weaviate.connect.fallback import Fallback
@@ -290,6 +291,8 @@ class ObjectReader:
         from weaviate._query.match_finder import MatchFinder
         from weaviate._query.stages import QueryApi
 
+        confirms = self._purpose != "read" and compares_for_writes(self._connection)
+        replicas = self._reconciliation if confirms else None
         queries = QueryApi(self._connection)
         return MatchFinder(
             self._connection,
@@ -300,6 +303,7 @@ class ObjectReader:
             self._exact,
             self._hidden,
             self._text_check,
+            replicas.confirmed if replicas and replicas.factor > 1 else None,
         )
 
     @cached_property
@@ -545,11 +549,6 @@ class WriteTargets(ObjectReader):
         self._pages = deque[str]()
         self._purpose = purpose
         self._has_begun = False
-
-    def repair_all_replicas(self) -> Flow[bool]:
-        """Compare and repair the replicas now. Return True if all of them are known to agree on the matches."""
-        yield from self.exact_filter()
-        return self._reconciliation is not None and (yield from self._reconciliation.repair_all())
 
     def next_uuids(self) -> Flow[list[str]]:
         """Return the next page of uuids, or an empty list if no uuids are left."""

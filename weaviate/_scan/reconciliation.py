@@ -1,5 +1,6 @@
 """Compares and repairs the replicas of a class before it is read. See `weaviate._server.replicas` for the requests."""
 
+from collections import Counter
 from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Literal, NamedTuple
@@ -18,7 +19,7 @@ from weaviate._server.patience import may_pass
 from weaviate._server.replicas import Answering, ComparisonRefusedError, MatchesOnAnyReplica, ReplicasUnknownError
 from weaviate.connect.connection import BaseConnection
 from weaviate.connect.fallback import Fallback
-from weaviate.connect.flow import Flow
+from weaviate.connect.flow import Flow, Pause
 from weaviate.connect.message_api import RefusedCall, call
 from weaviate.connect.operations import unexpected_status
 from weaviate.connect.retry import will_pass
@@ -36,8 +37,12 @@ from weaviate.types import JsonObject
 from weaviate.warnings import warn_caller
 
 type Purpose = Literal["read", "list", "update"]
+type _Rows = dict[str, JsonObject]
 
 _UNKNOWN_NODES = Answering(frozenset(), is_complete=False)
+
+_CONFIRMATION_PAUSES = (0.0, 0.0, 0.2, 1.0)
+"""The seconds to wait before each extra query for matches that are still unconfirmed."""
 
 
 class _Compared(NamedTuple):
@@ -70,21 +75,14 @@ class Reconciliation:
         self._connection, self._name, self._tenant, self._where, self._level = connection, name, tenant, where, level
         self._incomplete: list[_Compared] | None = None  # None until the comparison
         self._purpose = purpose
-        self._was_refused = False
+        self.factor = 1
+        """The replication factor of the class, once `read` has looked it up."""
         self.sees_nodes = True
         """False if the key may not read the nodes, so that `read` does not notice a node's return."""
 
     def forget(self) -> None:
         """Make the next `read` compare the replicas again."""
         self._incomplete = None
-
-    def repair_all(self) -> Flow[bool]:
-        """Compare and repair the replicas ahead of `read`. Return False if a replica may have been left out."""
-        try:
-            self._incomplete = yield from self._reconcile(self._name, self._where)
-        except ReplicasUnknownError:
-            return False  # `read` compares again, and waits for a node that has just stopped or started
-        return self.sees_nodes and not (self._incomplete or self._was_refused)
 
     def read[T](self, read_page: Callable[[], Flow[T]]) -> Flow[T]:
         """Compare and repair the replicas before the first page, and return the result of `read_page`.
@@ -100,6 +98,36 @@ class Reconciliation:
                 return page
             if self._incomplete is incomplete:
                 self._incomplete = None
+
+    def confirmed(self, find: Callable[[str], Flow[_Rows]], limit: int) -> Flow[_Rows]:
+        """Return the rows of the query `find(level)` whose newest versions match. Call it within `read`.
+
+        No comparison rules out a stale replica: it may have been left out, or get an old write late. A query at QUORUM
+        repairs the replica that answers it, but still returns the outdated match, and calls it consistent:
+        https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/replica/finder_stream.go
+
+        So each replica returns that match only once, and less than a quorum can lack an acknowledged write. A row that
+        comes back as often as a quorum has replicas is therefore the newest, whichever nodes answer.
+
+        A page of `limit` rows is returned unconfirmed, because each query may cut off other matches.
+        """
+        quorum = self.factor // 2 + 1
+        rows: _Rows | None = None
+        times = Counter[str]()  # by whole rows, because the caller may compare their values
+        for seconds in (0.0,) * quorum + _CONFIRMATION_PAUSES:
+            if seconds:
+                yield Pause(seconds)
+            found = yield from find(self._level)
+            if len(found) >= limit:
+                return found
+            rows = {uuid: row for uuid, row in found.items() if rows is None or uuid in rows}
+            times.update(str(row) for row in rows.values() if row["_additional"].get("isConsistent") is not False)
+            if all(times[str(row)] >= quorum for row in rows.values()):
+                return rows
+        raise ReplicasUnknownError(
+            f"the replicas of {self._name} don't agree on the matches: try again when all nodes are healthy",
+            may_pass=True,
+        )
 
     def _has_node_returned(self, incomplete: Sequence[_Compared]) -> Flow[bool]:
         for definition, loaded in incomplete:  # a starting node loads its shards one after the other
@@ -117,6 +145,8 @@ class Reconciliation:
             self._go_on_without(name, f"comparing the replicas of {name} needs the permission read_collections")
             return []
         definition = found.definition or (yield from read_class(name))  # raises for a missing class
+        if name == self._name:
+            self.factor = replication_factor(definition)
         others = sorted({step for each in conditions(where) for step in each["path"][1::2]})
         incomplete: list[_Compared] = []
         for other in others:
@@ -203,7 +233,6 @@ class Reconciliation:
         self._warn(name, reason)
 
     def _warn(self, name: str, reason: str, effect: str = "The objects come from one replica") -> None:
-        self._was_refused = True
         if Catalog.of(self._connection).is_first_time((name, reason)):
             warn_caller(f"{effect}, so some may be missing after the restart of a node: {reason}")
 

@@ -1,5 +1,6 @@
 """A delete or update by a filter reaches the objects that match on a quorum, whatever one replica has."""
 
+import math
 from dataclasses import replace
 
 import pytest
@@ -9,9 +10,7 @@ from tests.support.cluster import CLASS, DELETION, NODES, QUERY, READY, Asked, e
 from tests.support.stand_ins import URL, answer, disguised
 from tests.unit.conditions.faults import BEFORE, DRAFT, ONE, TWO, NodeWithFaults
 from weaviate.connect.protobuf import decode, encode
-from weaviate.exceptions import WriteRefusedError
-
-pytestmark = pytest.mark.usefixtures("clock")
+from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
 
 DRAFTS = {"path": ["title"], "operator": "Equal", "valueText": DRAFT}
 FIRST = {"path": ["number"], "operator": "Equal", "valueInt": 1}
@@ -21,6 +20,20 @@ CLUSTERS = {
     "the key may not read the nodes": {"app"},
     "a node is down, which the key may not read": {"app", "down"},
 }
+
+
+@pytest.fixture(autouse=True)
+def pauses_take_no_time(clock, monkeypatch):
+    monkeypatch.setitem(weaviate.connect.Connection.__init__.__kwdefaults__, "sleep", clock.sleep)
+    monkeypatch.setitem(weaviate.connect.Connection.__init__.__kwdefaults__, "clock", clock)
+
+
+def with_consistency(response, *, is_consistent):
+    """Add the value that only the rows of a class with replicas have."""
+    reply = decode("SearchReply", response.content)
+    for row in reply["results"]:
+        row["metadata"] |= {"isConsistent": is_consistent, "isConsistentPresent": True}
+    return replace(response, content=encode("SearchReply", reply))
 
 
 class Node(NodeWithFaults):
@@ -36,12 +49,7 @@ class Node(NodeWithFaults):
         response = disguised(super().script(request, send))
         if self.nodes == 1 or Asked.of(request).kind != "Search" or response.status_code != 200:
             return response
-        reply = decode("SearchReply", response.content)
-        if Asked.of(request).level == "ONE":  # only the rows of a class with replicas have this value
-            for row in reply["results"]:
-                row["metadata"] |= {"isConsistent": True, "isConsistentPresent": True}
-            return replace(response, content=encode("SearchReply", reply))
-        return response
+        return with_consistency(response, is_consistent=True) if Asked.of(request).level == "ONE" else response
 
     def _with_stale_replica(self, asked, request):
         # The tests' filters match on one side at most, so that side's response is the joined one.
@@ -88,16 +96,19 @@ def test_the_plain_request_deletes_what_matches_only_on_the_stale_replica():
     assert node.objects().keys() == {ONE}
 
 
-def test_a_delete_on_equal_replicas_lists_nothing():
-    node = Node()
+def test_a_small_delete_takes_two_queries_to_confirm_its_matches():
+    node = Lagging()
     node.client.batch.delete_objects(CLASS, FIRST, dry_run=True)  # it learns the server's limit
     node.asked.clear()
 
-    node.client.batch.delete_objects(CLASS, FIRST | {"valueInt": 9})
+    node.client.batch.delete_objects(CLASS, FIRST)
 
-    comparison = ["GET /nodes/{className}", "HEAD /objects/{className}/{id}", "BatchDelete", "GET /nodes/{className}"]
-    deletion = ["GET /schema/{className}", "BatchDelete", READY, "BatchDelete"]
-    assert [asked.kind for asked in node.asked] == ["GET /schema/{className}", *comparison, *deletion]
+    limit = ["GET /schema/{className}", "BatchDelete", READY]
+    comparison = ["GET /nodes/{className}", "HEAD /objects/{className}/{id}", "BatchDelete", "Search"]
+    confirmation = ["GET /nodes/{className}", "GET /schema/{className}", "Search", "Search"]
+    deletion = ["BatchDelete", READY, "BatchDelete"]
+    kinds = [asked.kind for asked in node.asked]
+    assert kinds == [*limit, "GET /schema/{className}", *comparison, *confirmation, *deletion]
 
 
 def test_a_delete_waits_for_a_replica_that_is_listed_but_does_not_answer_yet():
@@ -114,6 +125,72 @@ def test_a_delete_waits_for_a_replica_that_is_listed_but_does_not_answer_yet():
     node.client.batch.delete_objects(CLASS, DRAFTS)
 
     assert node.objects() == BEFORE
+
+
+class Lagging(Node):
+    """The draft lands on this replica late, after the comparison. `turns` says which of the next queries it gets."""
+
+    def __init__(self, *conditions, turns=(), failed_repairs=0):
+        self.turns, self.failed_repairs, self.has_draft = iter(turns), failed_repairs, False
+        super().__init__(*conditions)
+        self._repair([ONE, TWO])
+
+    def _with_stale_replica(self, asked, request):
+        is_list = asked.is_one_of(QUERY) and DRAFT in str(asked.body)
+        if not self.has_draft and (is_list or asked.is_write):
+            self.has_draft = True
+            self.own.put(TWO, {"title": DRAFT, "number": 2}, [1.0, 0.0])
+        if is_list and not next(self.turns, True):
+            return self.majority.send(request)
+        if is_list and self.failed_repairs:
+            self.failed_repairs -= 1
+            return with_consistency(self.own.send(request), is_consistent=False)
+        response = super()._with_stale_replica(asked, request)
+        is_compared = asked.is_one_of(QUERY) and asked.level is not None
+        return with_consistency(response, is_consistent=True) if is_compared else response
+
+
+@pytest.mark.parametrize(
+    "write",
+    [
+        lambda batch: batch.delete_objects(CLASS, DRAFTS, exact=False),
+        lambda batch: batch.delete_objects(CLASS, DRAFTS, exact=True),
+        lambda batch: batch.update_objects(CLASS, {"title": "Old"}, where=DRAFTS, exact=False),
+    ],
+    ids=["delete", "exact delete", "update"],
+)
+class TestAReplicaThatTheComparisonHasMissed:
+    @pytest.mark.parametrize("conditions", CLUSTERS.values(), ids=CLUSTERS)
+    def test_adds_no_match(self, write, conditions):
+        node = Lagging(*conditions)
+
+        write(node.client.batch)
+
+        assert node.has_draft
+        assert node.objects() == BEFORE
+
+    @pytest.mark.parametrize("turns", [[True, False], [False, True]], ids=["first", "second"])
+    def test_adds_no_match_behind_a_load_balancer(self, write, turns):
+        node = Lagging(turns=turns)
+
+        write(node.client.batch)
+
+        assert node.objects() == BEFORE
+
+    def test_adds_no_match_while_its_repair_fails(self, write):
+        node = Lagging(failed_repairs=3)
+
+        write(node.client.batch)
+
+        assert node.objects() == BEFORE
+
+    def test_stops_the_write_if_it_is_never_repaired(self, write):
+        node = Lagging(failed_repairs=math.inf)
+
+        with pytest.raises(WeaviateBaseError, match="don't agree on the matches"):
+            write(node.client.batch)
+
+        assert node.objects() == BEFORE
 
 
 class Returning(Node):
@@ -172,9 +249,9 @@ class TestAKeyThatMayNotDelete:
         client = node.client.with_options(accept=["stale-replica"])
 
         with pytest.warns(UserWarning, match="come from one replica"):
-            client.batch.update_objects(CLASS, {"title": "Old"}, where=DRAFTS)
+            client.batch.update_objects(CLASS, {"title": "Old"}, where=FIRST | {"operator": "GreaterThanEqual"})
 
-        assert node.objects()[TWO].title == "Old"
+        assert [each.title for each in node.objects().values()] == ["Tides", "Old"]
 
     def test_updates_a_class_without_replicas(self):
         node = self.node(has_replicas=False)
