@@ -148,10 +148,15 @@ class Writer:
         self.merged += len(patched)
         self.wrong.update({f"objects wrongly {verb}": len(others - patched), f"matches not {verb}": len(missed)})
         for uuid in others:
-            print(f"{self.name}: {verb} {self.ledger[uuid]} by {answer['match']['where']}. {self.on_replicas(uuid)}")
-            if uuid in self.ever_failed:
-                print("  An earlier call for that object has failed, and its request may have landed late")
+            self.show(uuid, f"{verb} {self.ledger[uuid]} by {answer['match']['where']}")
+        for uuid in missed:
+            self.show(uuid, f"not {verb} by {answer['match']['where']}")
         return others | missed
+
+    def show(self, uuid, difference):
+        print(f"{self.name}: {difference}. {self.on_replicas(uuid)}")
+        if uuid in self.ever_failed:
+            print("  An earlier call for that object has failed, and its request may have landed late")
 
     def on_replicas(self, uuid):
         """Return the folder, mark and time of an object on each replica. Reads of one node repair nothing."""
@@ -171,7 +176,10 @@ class Writer:
             objects = client.data_object.iterate(self.name, tenant=self.tenant, consistency_level="ALL")
             stored = {item["id"]: item["properties"] for item in objects}
         known = {*stored, *self.ledger} - self.unknown
-        self.wrong["objects that differ at the end"] = sum(stored.get(uuid) != self.ledger.get(uuid) for uuid in known)
+        for uuid in known:
+            if stored.get(uuid) != self.ledger.get(uuid):
+                self.wrong["objects that differ at the end"] += 1
+                self.show(uuid, f"{stored.get(uuid)} is stored instead of {self.ledger.get(uuid)}")
 
 
 def set_up(cluster):

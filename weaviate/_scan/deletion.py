@@ -232,8 +232,8 @@ class Deletion:
         preview = yield from replace(self, where=rest_where(where), output="verbose")._dry_run()
         return {item["id"] for item in objects_of(preview) if item.get("id")}
 
-    def _may_match_stale_values(self) -> Flow[bool]:
-        """Return True if the client must list the matches, and let the replicas confirm them.
+    def _class_with_replicas(self) -> Flow[JsonObject | None]:
+        """Return the class if its replicas must confirm the matches, or else None.
 
         The server deletes an object everywhere if it matches on any replica that is asked, even by an outdated value:
         https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/replica/finder.go#L203-L218
@@ -243,7 +243,7 @@ class Deletion:
 
         is_by_uuids = all(each["path"] in (["id"], ["_id"]) for each in conditions(self.where))
         if is_by_uuids or self.consistency_level == "ONE" or not compares_for_writes(self.connection):
-            return False
+            return None
         try:
             definition = yield from find_class_for_query(self.class_name)
         except UnexpectedStatusCodeException as error:
@@ -252,8 +252,8 @@ class Deletion:
             is_accepted = "stale-replica" in self.connection.accepted
             if not is_accepted and (yield from hides_replicas(self.connection, self.class_name, self.tenant)):
                 raise refused_write(f"the key lacks the permission read_collections for {self.class_name}") from None
-            return False
-        return replication_factor(definition or {}) > 1
+            return None
+        return definition if replication_factor(definition or {}) > 1 else None
 
     def _targets_to_list(self, *, repeat: bool | None, exact: bool | None) -> Flow[WriteTargets | None]:
         """Return a reader for the matches, or None if the server may select them itself.
@@ -267,9 +267,9 @@ class Deletion:
         def run[T](step: Callable[[], Flow[T]]) -> Flow[T]:
             return patience.retry_flow(step, self.class_name) if repeat or exact else step()  # only a job waits
 
-        has_replicas = yield from run(self._may_match_stale_values)
+        replicated = yield from run(self._class_with_replicas)
         is_exact = exact or not self.may_list
-        if not (is_exact or has_replicas):
+        if not (is_exact or replicated):
             return None
         targets = WriteTargets(
             self.connection,
@@ -280,8 +280,9 @@ class Deletion:
             consistency_level=self.consistency_level or "QUORUM",  # the server's default for a deletion
             patience=patience,
             deletes=True,
+            definition=replicated,
         )
-        return targets if has_replicas or (yield from run(targets.exact_filter)) is not None else None
+        return targets if replicated or (yield from run(targets.exact_filter)) is not None else None
 
     def _delete_listed(self, targets: WriteTargets, *, dry_run: bool, repeat: bool | None) -> Flow[JsonObject]:
         """Delete the objects that `targets` lists, page by page."""

@@ -15,6 +15,7 @@ from weaviate._core.definitions import (
     omit,
     own_vector_names,
     properties_by_name,
+    replication_factor,
     vectors_by_name,
     without_dropped_vectors,
 )
@@ -145,6 +146,7 @@ class ObjectReader:
         self.shards = ShardCheck(connection, self.name, tenant, needs_response=True)
         self._level = consistency_level
         self._purpose: Purpose = "read"
+        self._factor = 1
         self._rest = UuidRange()
 
     @property
@@ -312,7 +314,9 @@ class ObjectReader:
             return None
         from weaviate._scan.reconciliation import Reconciliation
 
-        return Reconciliation(self._connection, self.name, self.tenant, self.candidates, self._level, self._purpose)
+        return Reconciliation(
+            self._connection, self.name, self.tenant, self.candidates, self._level, self._purpose, self._factor
+        )
 
     def _reconciled[T](self, read_page: Callable[[], Flow[T]]) -> Flow[T]:
         """Read a page from all shards. At QUORUM and ALL, make sure that the replicas were repaired first."""
@@ -548,6 +552,7 @@ class WriteTargets(ObjectReader):
         """
         self._pages = deque[str]()
         self._purpose = purpose
+        self._factor = replication_factor(definition or {})
         self._has_begun = False
 
     def next_uuids(self) -> Flow[list[str]]:

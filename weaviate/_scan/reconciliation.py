@@ -71,12 +71,13 @@ class Reconciliation:
         where: JsonObject | None,
         level: str,
         purpose: Purpose,
+        factor: int,
     ) -> None:
         self._connection, self._name, self._tenant, self._where, self._level = connection, name, tenant, where, level
         self._incomplete: list[_Compared] | None = None  # None until the comparison
         self._purpose = purpose
-        self.factor = 1
-        """The replication factor of the class, once `read` has looked it up."""
+        self.factor = factor
+        """The replication factor of the class. `read` looks it up again, but a starting node may forbid that."""
         self.sees_nodes = True
         """False if the key may not read the nodes, so that `read` does not notice a node's return."""
 
@@ -250,13 +251,17 @@ def hides_replicas(connection: BaseConnection, name: str, tenant: str | None) ->
 
     https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/traverser/explorer.go#L702-L704
     """
-    try:
-        first = yield from QueryApi(connection).consistency_after(name, tenant, "", 1, "ONE")
-    except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
-        if may_pass(error):
-            raise
-        return False  # the call's own requests report an unknown tenant, or a missing permission
-    return any(is_consistent is not None for is_consistent in first.values())
+    for is_last in (False, True):  # the node may become ready just after the first query
+        try:
+            first = yield from QueryApi(connection).consistency_after(name, tenant, "", 1, "ONE")
+        except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
+            if may_pass(error):
+                raise
+            if not is_last and (yield READY).status_code >= 500:  # a starting node lacks its classes and roles
+                raise ReplicasUnknownError(f"the node of {name} is not ready: {error}", may_pass=True) from None
+        else:
+            return any(is_consistent is not None for is_consistent in first.values())
+    return False  # the call's own requests report an unknown tenant, or a missing permission
 
 
 def matches_on_replicas(

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 import weaviate
-from tests.support.cluster import CLASS, DELETION, NODES, QUERY, READY, Asked, error
+from tests.support.cluster import CLASS, DELETION, NODES, QUERY, READY, Asked, error, while_starting
 from tests.support.stand_ins import URL, answer, disguised
 from tests.unit.conditions.faults import BEFORE, DRAFT, ONE, TWO, NodeWithFaults
 from weaviate.connect.protobuf import decode, encode
@@ -193,6 +193,22 @@ class TestAReplicaThatTheComparisonHasMissed:
         assert node.objects() == BEFORE
 
 
+def test_a_delete_confirms_its_matches_if_a_starting_node_hides_the_class_from_the_comparison():
+    node = Node()
+
+    def outage(asked):
+        has_begun = any(each.kind == READY for each in node.asked)
+        is_hidden = has_begun and asked.kind == "GET /schema/{className}"
+        return error(asked, 403, "rbac: forbidden action") if is_hidden else None
+
+    node.outage = outage
+
+    with pytest.warns(UserWarning, match="come from one replica"):
+        node.client.batch.delete_objects(CLASS, DRAFTS, exact=False)
+
+    assert node.objects() == BEFORE
+
+
 class Returning(Node):
     """A stale node behind a load balancer. It returns after the first comparison, and then answers the queries."""
 
@@ -274,6 +290,23 @@ class TestAKeyThatMayNotReadTheClass:
         node = Node("role")
 
         with pytest.raises(WriteRefusedError, match=r'permission read_collections.*accept=\["stale-replica"\]'):
+            write(node.client.batch, DRAFTS)
+
+        assert node.objects() == BEFORE
+
+    @pytest.mark.parametrize("readiness", [200, 503])
+    def test_does_not_take_the_error_of_a_starting_node_for_a_class_without_replicas(self, write, readiness):
+        node = Node("role")
+
+        def outage(asked):
+            if asked.kind == READY:
+                return answer(readiness)
+            is_first = sum(each.level == "ONE" for each in node.asked) == 1
+            return while_starting(asked) if asked.level == "ONE" and is_first else None
+
+        node.outage = outage
+
+        with pytest.raises(WeaviateBaseError, match=r"not ready|stale-replica"):
             write(node.client.batch, DRAFTS)
 
         assert node.objects() == BEFORE

@@ -163,6 +163,17 @@ def test_a_checked_delete_answers_as_the_plain_one_and_reaches_a_uuid_in_mixed_c
     assert deleted()[2] == ["Open"]
 
 
+@pytest.mark.filterwarnings("ignore:.*as it was written in a REST batch")
+def test_a_delete_that_lists_its_matches_reaches_a_uuid_in_mixed_case():
+    server = Jobs(["Done", "Not done"])
+    written = {"class": "Job", "id": "aBcDeF00-0000-4000-8000-000000000000", "properties": {"state": "Done"}}
+    server.direct.rest.batch.objects_create(body={"objects": [written]})
+
+    result = server.client().batch.delete_objects(Job, DONE, exact=True)
+
+    assert (result["results"]["successful"], server.states()) == (2, ["Not done"])
+
+
 @each_api
 def test_a_list_and_a_delete_notice_that_a_declared_field_is_split(query_api):
     server = Jobs(["Done", "Not done"], SPLIT_JOB)
