@@ -37,7 +37,7 @@ class WriteCall(NamedTuple):
 
 
 class Fields(NamedTuple):
-    """What the object itself says, before the arguments of the call apply."""
+    """The values and traits of the object itself, before the arguments of the call apply."""
 
     values: Any
     """The properties, as a program would write them in a dict. None for a typed object, which is read later."""

@@ -16,7 +16,7 @@ from weaviate.types import JsonObject
 
 @dataclass(frozen=True)
 class WordFilter:
-    """What words say about a condition. The *candidates* are the objects that may have one of its texts.
+    """A condition as a filter by words. The *candidates* are the objects that may have one of its texts.
 
     No text of the condition has all words of one of the `excluded` texts. `doubted` finds the candidates that may
     have another text all the same. If it is False, words decide the condition.

@@ -55,7 +55,7 @@ def way_to_accept(name: str) -> str:
 
 
 class Traits(NamedTuple):
-    """What the rules know about an object besides its values. `_given/object_kinds.py` finds it out."""
+    """The facts about an object that rules need besides its values. `_given/object_kinds.py` sets them."""
 
     marks: int = 0
     """The marks that the values don't show."""
