@@ -95,7 +95,7 @@ def _keep_open_texts(target: Target, write: Write) -> Flow[None]:
         definition = (yield from target.look_up()).definition
     if definition and not _conflict(wanted, definition) and (yield from _create(target, wanted, definition)):
         definition = (yield from target.look_up()).definition  # another write may have been first
-    if reason := definition and _conflict(wanted, definition):
+    if definition and (reason := _conflict(wanted, definition)):
         raise WriteRefusedError(reason)
 
 

@@ -11,8 +11,8 @@ from weaviate.gql.searches import ALL_SEARCHES, DEPTH_SEARCHES
 from weaviate.search.thresholds import has_threshold
 from weaviate.types import JsonObject
 
-_OF_PAGES = {"after", "autocut", "boost", "consistencyLevel", "limit", "offset", "sort", "tenant", "where"}
-_OF_PAGES |= ALL_SEARCHES - {"ask"}
+_CLAUSES = {"after", "autocut", "boost", "consistencyLevel", "limit", "offset", "sort", "tenant", "where"}
+_OF_PAGES = _CLAUSES | (ALL_SEARCHES - {"ask"})
 
 _ENDS = frozenset({"certainty", "depth", "distance", "maxVectorDistance"})
 

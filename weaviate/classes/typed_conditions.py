@@ -107,7 +107,7 @@ def any_of(conditions: Iterable[Condition[R] | AnyDict | None]) -> Condition[R]:
         raise ValueError("any_of needs at least one filter: with none, no object matches, so skip the query")
     groups: dict[object, list[Condition[R]]] = {}
     for position, each in enumerate(given):
-        where = each.content if isinstance(each, Condition) else {}
+        where = each.content if isinstance(each, Condition) else {}  # pyright: ignore[reportUnnecessaryIsInstance]
         is_equal_text = where.get("operator") == "Equal" and isinstance(where.get("valueText"), Whole)
         groups.setdefault(tuple(where["path"]) if is_equal_text else position, []).append(each)
     return reduce(lambda first, second: first | second, map(_as_one, groups.values()))
