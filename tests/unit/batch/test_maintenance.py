@@ -156,12 +156,15 @@ def test_all_matches_that_a_failed_shard_has_kept_are_failures(of_shard, repeat,
     assert [item["status"] for item in results["objects"]] == ["FAILED"]
 
 
+BY_UUIDS = {"path": ["id"], "operator": "ContainsAny", "valueTextArray": list(IDS)}
+"""With replicas, a delete by any other filter lists its matches, and then sends such a filter."""
+
+
 def batch_with_messages(*answers, replicas=3):
     definition = answer(200, {"class": "A", "replicationConfig": {"factor": replicas}})
-    all_nodes = answer(200, {"nodes": [{"status": "HEALTHY", "shards": [{"name": "anna"}]}] * replicas})
-    comparison = [all_nodes, answer(404), found(), all_nodes, definition] if replicas > 1 else []
     preview = found(*({"id": uuid, "status": "DRYRUN"} for uuid in IDS))
-    transport = ScriptedTransport([definition, *comparison, preview, *answers])
+    look_up = [reply_with("SearchReply", {})] if replicas > 1 else []  # a workaround for filters by uuids
+    transport = ScriptedTransport([definition, *look_up, preview, *answers])
     connection = connection_over(transport)
     connection.server_version = "1.39.0"
     return Batch(connection, use_messages=True), transport
@@ -181,7 +184,7 @@ def test_a_server_with_messages_deletes_by_its_own_clock():
     reply = {"matches": 2, "successful": 1, "failed": 1, "objects": objects}
     batch, server = batch_with_messages(reply_with("BatchDeleteReply", reply))
 
-    deleted = batch.configure(consistency_level="ALL").delete_objects("A", WHERE, tenant="anna")
+    deleted = batch.configure(consistency_level="ALL").delete_objects("A", BY_UUIDS, tenant="anna")
 
     failed = {"id": IDS[0], "status": "FAILED", "errors": {"error": [{"message": "broken"}]}}
     assert deleted["results"] == {"limit": 10, "matches": 2, "successful": 1, "failed": 1, "objects": [failed]}
@@ -194,7 +197,7 @@ def test_a_server_with_messages_deletes_by_its_own_clock():
 def test_what_a_message_without_a_reply_has_deleted_is_counted(no_reply):
     batch, _ = batch_with_messages(no_reply, found({"id": IDS[2], "status": "FAILED"}, failed=1))
 
-    results = batch.delete_objects("A", WHERE, "verbose")["results"]
+    results = batch.delete_objects("A", BY_UUIDS, "verbose")["results"]
 
     assert (results["matches"], results["successful"], results["failed"]) == (3, 2, 1)
     assert [item["status"] for item in results["objects"]] == ["SUCCESS", "SUCCESS", "FAILED"]

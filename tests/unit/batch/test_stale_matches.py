@@ -77,6 +77,11 @@ class TestWithStaleReplica:
         assert node.client.batch.delete_objects(CLASS, FIRST)["results"]["successful"] == 1
         assert node.objects().keys() == {TWO}
 
+    def test_a_delete_by_a_text_reaches_what_it_lacks(self, node):
+        node.client.batch.delete_objects(CLASS, DRAFTS | {"valueText": BEFORE[ONE].title})
+
+        assert node.objects().keys() == {TWO}
+
     def test_an_update_spares_what_matches_only_there(self, node):
         node.client.batch.update_objects(CLASS, {"title": "Old"}, where=DRAFTS)
 

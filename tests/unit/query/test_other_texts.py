@@ -380,7 +380,7 @@ def test_a_text_that_arrives_after_the_check_of_a_large_delete_is_spared():
 def test_a_delete_reaches_a_match_that_the_replica_of_the_query_lacks():
     files = Files({"name": "draft"}, shown={"replicationConfig": {"factor": 3}})
     files.answers["/v1/graphql"] = answer(200, {"data": {"Get": {"File": []}}})
-    files.answers["/v1/nodes"] = answer(200, {"nodes": [{"status": "HEALTHY", "shards": [{"name": "aBcDeF"}]}] * 3})
+    files.own.batch.configure(consistency_level="ONE")  # `test_stale_matches.py` has the other levels
 
     files.delete(name("Equal", "draft"))
 
