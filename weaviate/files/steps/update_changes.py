@@ -115,11 +115,8 @@ class Changes:
         model = model_of(item, request.given_class)
         check_declared(model, vector=vector)
         if sent := Sent.of(item):
-            has_changed = (read.part.sent_at(position) or sent).revision != sent.revision
-            if has_changed and request.given_vectors.embeds:
-                raise ValueError("the object was changed while it waited for its vector: update it again")
-            if has_changed and request.delete_missing is not None:
-                raise ValueError("the object was changed after the sync had taken it: make a new object for each row")
+            if (read.part.sent_at(position) or sent).revision != sent.revision:
+                self._refuse_late_change()
             return self._of_typed(number, sent, uuid, vector, tenant)
         values = detached(values)
         references = {name: _beacons(name, it) for name, it in values.items() if self._is_reference(read, name, it)}
@@ -140,6 +137,13 @@ class Changes:
         replaced_references = {name: references[name] for name in references if name in properties}
         extra_row = item if type(item) is ExtraRow else None
         return Change(number, body, replaced_references, creation=creation, extra_row=extra_row)
+
+    def _refuse_late_change(self) -> None:
+        """Raise if the update can't take a typed object that the program has changed since it was read."""
+        if self._request.given_vectors.embeds:
+            raise ValueError("the object was changed while it waited for its vector: update it again")
+        if self._request.delete_missing is not None:
+            raise ValueError("the object was changed after the sync had taken it: make a new object for each row")
 
     def _of_typed(self, number: int, sent: Sent, uuid: str, vector: Any, tenant: str | None) -> Change:
         """Return the change for a typed object. `uuid` comes from its key, and is "" without one."""
