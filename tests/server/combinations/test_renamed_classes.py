@@ -22,6 +22,14 @@ pytestmark = [pytest.mark.starts_server(NEWEST), pytest.mark.filterwarnings("ign
 READS = {"exists", "export", "get", "get by id", "iterate"}
 
 
+@pytest.fixture(scope="module", autouse=True)
+def _replacements_may_erase_vectors():
+    """Each cell writes a new text, which a replacement without a vector refuses."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("WEAVIATE_TYPED_ACCEPT", "erased-vector")
+        yield
+
+
 @pytest.fixture(scope="module")
 def url(server):
     return server(NEWEST).url

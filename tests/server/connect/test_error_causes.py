@@ -109,7 +109,7 @@ def test_calls_name_a_missing_object(client, make_class):
             change(ID, "cites", stored, name, name)
     with pytest.raises(ObjectNotFoundError), client.batch as batch:
         batch.add_reference(ID, name, "cites", stored, name)
-    if not client.get_meta()["version"].startswith("1.24."):
+    if client.get_meta()["version"] >= "1.41":  # older servers only say that a vector is missing
         with pytest.raises(ObjectNotFoundError):
             client.query.get(name, ["title"]).with_near_object({"id": ID}).do()
 

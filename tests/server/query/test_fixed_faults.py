@@ -79,9 +79,9 @@ def store_note(client, provider_url, tenant):
         (faults.NEGATED_COUNT, count_by_a_negation, None, ["POST"]),
         (faults.DEAD_NAMED_VECTOR, replace_without_a_vector, None, ["PUT"]),
         (faults.TENANT_PATCH_EMBEDS, update_a_number, "anna", ["PATCH"]),
-        (faults.TENANT_PATCH_EMBEDS, update_a_number_in_bulk, "anna", ["PATCH"]),
+        (faults.TENANT_PATCH_EMBEDS, update_a_number_in_bulk, "anna", ["POST", "PATCH"]),  # it compares first
         (faults.WRONG_SOURCES_COMPARED, update_another_text, None, ["PATCH"]),
-        (faults.WRONG_SOURCES_COMPARED, update_another_text_in_bulk, None, ["PATCH"]),
+        (faults.WRONG_SOURCES_COMPARED, update_another_text_in_bulk, None, ["POST", "PATCH"]),
     ],
     ids=["count", "replace", "tenant", "tenant in bulk", "named vector", "named vector in bulk"],
 )
