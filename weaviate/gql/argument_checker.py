@@ -21,16 +21,19 @@ from enum import Enum
 from fractions import Fraction
 from functools import cache
 from importlib import import_module
+from itertools import starmap
 from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
 
 import weaviate_graphql.tables
-from graphql import ValueNode
+from graphql import StringValueNode, ValueNode
 
 from weaviate._core.arguments import get_vector, is_single_row, rfc3339, type_name
 from weaviate._core.hints import did_you_mean, with_regeneration
 from weaviate.connect.floats import PackedVector, pack_floats
 from weaviate.exceptions import QueryKeyError, QueryTypeError, QueryValueError, WeaviateQueryError
 from weaviate.gql.document import (
+    LONG_LIST,
+    StringListNode,
     VectorValueNode,
     boolean_node,
     checked_name,
@@ -160,6 +163,17 @@ def string_value(value: Any, path: str) -> ValueNode:
         except TypeError as error:
             raise QueryTypeError(f"{path}: {error}") from None
     raise wrong_type(value, "str", path)
+
+
+def long_string_list(values: Iterable[Any], path: str) -> ValueNode:
+    """Check the items of a list as `string_value` does, and return one AST node for all of them."""
+
+    def checked(index: int, value: Any) -> str:
+        if type(value) is str and value.isascii():
+            return value
+        return cast("StringValueNode", string_value(value, f"{path}[{index}]")).value
+
+    return StringListNode(strings=tuple(starmap(checked, enumerate(values))))
 
 
 def int_value(value: Any, path: str) -> ValueNode:
@@ -356,6 +370,8 @@ class ArgumentChecker:
                 if isinstance(value, str) or not hasattr(value, "tolist"):
                     return list_node([item(value, path)])
                 value = value.tolist()
+            if item is string_value and len(value) >= LONG_LIST:
+                return long_string_list(value, path)
             return list_node([item(element, f"{path}[{index}]") for index, element in enumerate(value)])
 
         return check

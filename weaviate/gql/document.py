@@ -237,6 +237,42 @@ def _vector_item(item: Any) -> ValueNode:
     return FloatValueNode(value=orjson.dumps(float(item)).decode())
 
 
+LONG_LIST = 100
+"""A list of at least this many strings becomes a `StringListNode`."""
+
+
+class StringListNode(ListValueNode):
+    """An AST node that stores a long list of strings, such as the uuids of a filter.
+
+    The node of a uuid takes three times the memory of its string. So the nodes of the strings are made only when
+    graphql-core reads `values`.
+    """
+
+    def __init__(
+        self,
+        *,
+        loc: Location | None = None,
+        values: tuple[ValueNode, ...] | None = None,
+        strings: tuple[str, ...] = (),
+    ) -> None:
+        # graphql-core copies nodes with `loc` and `values`. Nodes of 3.3 are frozen.
+        self.__dict__["strings"] = strings
+        if values is not None:
+            self.__dict__["values"] = values
+        object.__setattr__(self, "loc", loc)
+
+    strings: tuple[str, ...]
+    """The strings; empty in a copy that graphql-core made."""
+
+    @cached_property
+    def values(self) -> tuple[ValueNode, ...]:  # pyright: ignore[reportIncompatibleVariableOverride]
+        """One node for each string."""
+        return tuple(map(string_node, self.strings))
+
+
+StringListNode.kind = ListValueNode.kind
+
+
 def print_node(node: Node) -> str:
     """Return a node as GraphQL text without optional white space. Parsing the text gives an equal AST.
 
@@ -334,6 +370,13 @@ def _print_vector(node: VectorValueNode) -> str:
     return _print_list(node) if node.vector is None else orjson.dumps(node.vector, default=float).decode()
 
 
+def _print_strings(node: StringListNode) -> str:
+    if not node.strings:
+        return _print_list(node)
+    items = '","'.join([_TO_ESCAPE.sub(_escape, each) for each in node.strings])
+    return f'["{items}"]'
+
+
 _print_literal = attrgetter("value")
 
 
@@ -359,6 +402,7 @@ _PRINTERS = _Printers(
         ObjectValueNode: _print_object,
         OperationDefinitionNode: _print_operation,
         SelectionSetNode: _print_selection_set,
+        StringListNode: _print_strings,
         StringValueNode: _print_string,
         VectorValueNode: _print_vector,
     }

@@ -3,13 +3,14 @@
 import math
 
 import pytest
-from graphql import parse, print_ast
+from graphql import Visitor, parse, print_ast, visit
 from graphql.language import DocumentNode
 from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.unit.gql.support import server_decoded
 from weaviate.gql.document import (
+    StringListNode,
     VectorValueNode,
     argument_node,
     boolean_node,
@@ -90,6 +91,22 @@ def test_variables_and_directives_are_printed_by_graphql_core():
     query = "query Q($n: Int) { Get { C(limit: $n) @include(if: true) { p } } }"
 
     assert as_dict(print_node(parse(query))) == as_dict(query)
+
+
+class TestStringLists:
+    @given(st.lists(texts, max_size=4))
+    def test_the_node_stands_for_a_list_of_string_nodes(self, strings):
+        node, plain = StringListNode(strings=tuple(strings)), list_node(map(string_node, strings))
+
+        assert print_node(node) == print_node(plain)
+        assert print_ast(document_of(node)) == print_ast(document_of(plain))
+
+    def test_a_visitor_can_replace_a_string(self):
+        class Capitals(Visitor):
+            def enter_string_value(self, node, *_):
+                return string_node(node.value.upper())
+
+        assert print_node(visit(StringListNode(strings=("a", "b")), Capitals())) == '["A","B"]'
 
 
 class TestVectors:
