@@ -183,8 +183,11 @@ class Embedding(DamagedIndex):
         return batch.failed_objects
 
     def edit_before_the_rewrite(self, vector):
+        """Edit the first object once its lookup has found it. The other lookup may read the class before that."""
+
         def edit(request):
-            if request.target == "/v1/schema/Note":
+            was_found = any(each.method == "GET" and uid(0) in each.target for each, _ in self.exchanges)
+            if was_found and request.target == "/v1/schema/Note":
                 self.near.data_object.update({"text": "edited"}, "Note", uid(0), vector=vector)
 
         self.fault = edit
