@@ -258,4 +258,4 @@ def repair_class(connection: BaseConnection, name: str, tenant: str | None) -> F
         raise WeaviateBaseError(f"Repair the vector index of {name}: {first_failure(failed)}")
     if repair.rewritten:
         yield from try_to_flush(connection, repair.class_name, {tenant: repair.rewritten})
-    return list(repair.rewritten)
+    return sorted(repair.rewritten)  # their repairs ran side by side, in no fixed order

@@ -192,7 +192,7 @@ def test_only_the_objects_of_the_cut_request_are_probed():
     server = damaged(38, 39)
     server.unlinked.update(uids(3, 37))
 
-    assert sorted(repair(server)) == uids(37, 38, 39)
+    assert repair(server) == uids(37, 38, 39)
     assert probed(server) == set(uids(0, *range(20, 39)))  # wide searches start at the first object and the first gap
 
 
@@ -203,7 +203,7 @@ def test_an_island_is_written_again_and_its_healthy_neighbors_are_not():
     server.island = uids(37, 5, 6)
     server.shore.update(uids(21, 22, 39))
 
-    assert sorted(repair(server)) == uids(5, 6, 37, 38, 39)
+    assert repair(server) == uids(5, 6, 37, 38, 39)
     assert (server.island, server.unlinked, server.gaps) == ([], set(), set())
 
 
@@ -215,7 +215,7 @@ def test_an_island_is_not_taken_for_the_graph_if_the_first_searches_end_on_it(ga
     server.island = uids(37)
     server.shore.update(uids(*range(5), *range(20, 30), 39))
 
-    assert sorted(repair(server)) == uids(37, *gaps)
+    assert repair(server) == uids(37, *gaps)
     assert (server.island, server.unlinked, server.gaps) == ([], set(), set())
 
 
@@ -226,7 +226,7 @@ def test_a_node_that_only_its_own_vector_leads_to_is_written_again(gaps):
     server = damaged(*gaps)
     server.hidden.add(uid(37))
 
-    assert (sorted(repair(server)), server.hidden) == (uids(37, *gaps), set())
+    assert (repair(server), server.hidden) == (uids(37, *gaps), set())
 
 
 @pytest.mark.stress
@@ -445,4 +445,4 @@ def test_a_server_with_a_low_maximum_of_results_is_checked_in_smaller_pages():
 
     server.fault = refuse_high_limits
 
-    assert sorted(repair(server)) == uids(38, 39)
+    assert repair(server) == uids(38, 39)
