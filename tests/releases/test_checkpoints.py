@@ -17,6 +17,7 @@ from tests.support.indexes import assert_searchable
 from tests.support.migrations import CONVERTED, OLD, UNCHANGED, WANTED, Crash
 from tests.support.servers import NEWEST
 from tests.support.stand_ins import Clock, ScriptedLocalMode, connection_over
+from weaviate import classes
 from weaviate._core.marks import CHECKPOINT_UUID
 from weaviate.exceptions import MigrationError
 from weaviate.schema import Schema
@@ -191,6 +192,21 @@ def test_a_run_of_0_6_0_that_guessed_the_new_name_of_a_vector_is_finished(sample
 
         (item,) = client.data_object.iterate("Article", include=["vector"])
         assert (item["vectors"], class_names(client)) == ({"content": [7.0]}, ["Article_v2"])
+
+
+@pytest.mark.each_commit
+def test_a_copy_that_0_24_0_began_for_a_typed_class_is_continued(sample):
+    """A new copy would embed every object again."""
+
+    class Article(classes.Model):
+        __collection__ = "Article"
+        __settings__ = '{"vectorizer": "none"}'
+        words = classes.Int("words")
+
+    with weaviate.Client(path=sample("0.24.0-typed") / "begun.db") as client:
+        assert "continue the unfinished copy" in str(client.schema.apply(Article))
+
+        assert (objects(client), class_names(client)) == ({ONE: ({"words": 7}, [7.0])}, ["Article_v2"])
 
 
 STUCK_PROGRAM = """

@@ -31,6 +31,7 @@ COMMITS = {
     "0.18.0": "7c3cfc4c",
     "0.19.0": "97ec2826",
     "0.23.0": "cb341286",
+    "0.24.0": "c841c492",
 }
 SCENES = [("new alias", ""), ("moved alias", "a"), ("refill", "a"), ("alias to class", "")]
 MOVED_ALIASES = [("moved alias", ""), ("moved alias", "a")]
@@ -69,6 +70,20 @@ with weaviate.Client(path="begun.db") as client:
     client.data_object.create({}, "Article", "00000000-0000-0000-0000-000000000001", [7])
     client.schema.apply({"class": "Article", "vectorConfig": {"content": {"vectorizer": {"none": {}}}}}, switch=False)
 """
+TYPED_CLASS = """
+import weaviate
+from weaviate import classes
+
+class Article(classes.Model):
+    __collection__ = "Article"
+    __settings__ = '{"vectorizer": "none"}'
+    words = classes.Int("words")
+
+with weaviate.Client(path="begun.db") as client:
+    client.schema.create_class({"class": "Article", "vectorizer": "none"})
+    client.data_object.create({"words": "7"}, "Article", "00000000-0000-0000-0000-000000000001", [7])
+    client.schema.apply(Article, switch=False)
+"""
 BOOKS = f"""
 import runpy
 books = runpy.run_path({str(HERE / "stored_books.py")!r})
@@ -93,6 +108,7 @@ SAMPLES = {
     "checkpoints/0.19.0.tar.xz": ("0.19.0", interrupted(2)),
     "checkpoints/0.19.0-keep-old.tar.xz": ("0.19.0", interrupted(1, MOVED_ALIASES, KEEP_OLD)),
     "checkpoints/0.23.0.tar.xz": ("0.23.0", interrupted(2)),
+    "checkpoints/0.24.0-typed.tar.xz": ("0.24.0", TYPED_CLASS),
 }
 """For each sample, the release that writes it, and a program that leaves its files in the current folder."""
 
