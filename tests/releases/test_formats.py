@@ -107,6 +107,21 @@ def test_corrected_failed_rows_of_format_2_get_the_content_uuids_of_their_source
         assert sorted(properties["title"] for properties, _ in books(client).values()) == ["Eels", "Tides"]
 
 
+def test_a_failed_row_of_format_2_that_is_spelled_unlike_its_source_gets_the_uuid_of_the_source():
+    with weaviate.Client(path="library.db") as client:
+        client.schema.create_class({"class": "Book", "properties": typed(title="text", sequel="Book")})
+        client.data_object.create({"title": "Tides"}, "Book", ONE, [1, 2])
+    sample = FORMATS / "failed-2"
+    Path("failed.jsonl").write_text((sample / "failed-sequels.jsonl").read_text().replace(",7.5]", "]"))
+    Path("books.csv").write_text((sample / "sequels.csv").read_text().replace(" 7.5]", "]"))
+
+    for name in "failed.jsonl", "books.csv":
+        assert main(["import", name, "--class", "Book", "--uuid", "content", "--url", "library.db"]) == 0
+
+    with weaviate.Client(path="library.db") as client:
+        assert sorted(properties["title"] for properties, _ in books(client).values()) == ["Eels", "Tides"]
+
+
 def test_the_last_release_has_imported_many_sources_by_key_and_by_content():
     both = [name for name in SOURCES if {f"{name}, by key", f"{name}, by content"} <= IMPORTS.keys()]
 

@@ -21,6 +21,7 @@ Line = tuple[int, list[str]]
 type RowShard = tuple[str, str | None]
 """The class and the tenant that a row of a backup or of a file of failed objects names."""
 
+# Users' files of failed objects have these fields, so they are a stored format. Its format 2 adds the last two.
 ASSIGNED_ID = "assignedId"
 """The field of `_additional` that records which uuid a failed row got, because its `id` may not be unique."""
 
