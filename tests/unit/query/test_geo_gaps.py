@@ -7,6 +7,7 @@ import pytest
 
 import weaviate
 from tests.support.definitions import prop, rows, stored, uid
+from tests.support.expiring_classes import typed
 from tests.support.filtered_writes import all_of, negated, where
 from tests.support.server_versions import VersionStandIn
 from tests.support.stand_ins import URL, DisguisedLocalMode, ScriptedLocalMode, answer
@@ -140,16 +141,19 @@ def test_a_delete_lists_its_matches_first_only_if_it_could_reach_a_new_place_wro
     assert server.deletes == deletes
 
 
+SHOP = {"class": "Shop", "properties": [prop("n", "int"), prop("kind", "text"), prop("place", "geoCoordinates")]}
+
+
 class CrowdedShops(DisguisedLocalMode):
     """Shop n is n degrees from the center, and the index returns the five nearest. Uuids fall as n grows."""
 
     def __init__(self):
         super().__init__()
         direct = weaviate.Client(":memory:", transport=self.local)
-        properties = [prop("n", "int"), prop("place", "geoCoordinates")]
-        direct.schema.create_class({"class": "Shop", "properties": properties})
+        direct.schema.create_class(SHOP)
         for n in range(1, 13):
-            direct.data_object.create({"n": n, "place": {"latitude": n, "longitude": 0}}, "Shop", uid(20 - n))
+            values = {"n": n, "kind": "shop" if n % 3 else "Shop", "place": {"latitude": n, "longitude": 0}}
+            direct.data_object.create(values, "Shop", uid(20 - n))
 
     def script(self, request, send):
         content = request.content and re.sub(rb"max: ?1150000", b"max:600000", request.content)
@@ -157,6 +161,9 @@ class CrowdedShops(DisguisedLocalMode):
 
     def query(self, given):
         return self.client(query_api="graphql").query.get("Shop", "n").with_where(given)
+
+    def reads_of_all_places(self):
+        return sum(b"(limit:10000){place{" in (request.content or b"") for request in self.requests)
 
 
 UP_TO_TEN = UP_TO_FIVE | {"valueGeoRange": CIRCLE | {"distance": {"max": 1_150_000}}}
@@ -190,6 +197,31 @@ def test_the_pages_of_a_crowded_area_show_each_match_once(crowded, given, meant,
 def test_a_sort_and_a_negation_see_the_whole_of_a_crowded_area(crowded):
     assert numbers(crowded.query(UP_TO_TEN).with_sort({"path": ["n"], "order": "desc"}).with_limit(2)) == [10, 9]
     assert sorted(numbers(crowded.query(negated(UP_TO_TEN)))) == [11, 12]
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
+def test_the_requests_for_a_whole_text_share_one_check_of_a_crowded_area(crowded):
+    shop = typed(SHOP)
+    query = crowded.client(query_api="graphql").query.get(shop, [shop.n]).with_limit(20)
+    nearby = shop.place.within(1_150_000, 0, 0)
+
+    found = query.copy().with_where(nearby & (shop.kind == "shop")).do()
+
+    assert sorted(each.n for each in found) == [1, 2, 4, 5, 7, 8, 10]
+    assert crowded.reads_of_all_places() == 1
+    assert query.copy().with_where(nearby & (shop.kind != "shop")).count() == 3
+    assert crowded.reads_of_all_places() == 2
+
+
+def test_each_query_checks_its_own_areas(crowded):
+    client = crowded.client(query_api="graphql")
+    ring = client.query.get("Shop", "n").with_where(all_of(UP_TO_TEN, negated(UP_TO_FIVE)))
+    assert sorted(numbers(ring)) == [6, 7, 8, 9, 10]
+
+    client.data_object.update({"place": {"latitude": 9, "longitude": 0}}, "Shop", uid(20 - 12))
+
+    assert sorted(numbers(ring)) == [6, 7, 8, 9, 10, 12]
 
 
 def test_a_vector_search_finds_the_nearest_object_of_a_crowded_area(crowded):
