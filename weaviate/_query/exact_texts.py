@@ -121,11 +121,18 @@ class TextCondition:
                 return any(self._pattern.fullmatch(text.lower().replace("\n", " ")) for text in self.texts(row))
             # The words count in their order. So for texts of one word, the result is that of the server.
             case operator if operator in RANGES:
-                words_in = Analyzer.of(self.definition).tokens
-                limit = words_in("".join(self.values))
-                return any(words and COMPARISONS[operator](words, limit) for words in map(words_in, self.texts(row)))
+                stored = map(self._analyzer.tokens, self.texts(row))
+                return any(words and COMPARISONS[operator](words, self._bound) for words in stored)
             case _:
                 return not self.values.isdisjoint(self.texts(row))
+
+    @cached_property
+    def _analyzer(self) -> Analyzer:
+        return Analyzer.of(self.definition)
+
+    @cached_property
+    def _bound(self) -> list[str]:
+        return self._analyzer.tokens("".join(self.values))
 
     @cached_property
     def _pattern(self) -> re.Pattern[str]:
@@ -161,7 +168,7 @@ class TextCondition:
             return True
         if not has_filterable_index(self.definition):  # Like would still find an updated object by its old words
             return True
-        if words := [word for word in Analyzer.of(self.definition).tokens(text) if word]:
+        if words := [word for word in self._analyzer.tokens(text) if word]:
             end = "" if release >= _FIRST_WITH_STOPWORDS_IN_LIKE else "*"
             return self._condition("Like", Words(" ".join(word + end for word in words)))
         has_one_text = self.is_split and not self.is_list and len(self.path) == 1
@@ -176,7 +183,7 @@ class TextCondition:
         """Return those of some texts by which `with_words` can find a list, alone or with its other items."""
         if not self.has_known_words:
             return {*others}
-        tokens = Analyzer.of(self.definition).tokens
+        tokens = self._analyzer.tokens
         words = {word for value in self.values for word in tokens(value)}
         starts = tuple(word for value in self.wordless(release) for word in tokens(value))
         return {each for each in others if any(word in words or word.startswith(starts) for word in tokens(each))}
@@ -187,7 +194,7 @@ class TextCondition:
 
     def words_of(self, text: str, release: Release) -> list[str]:
         """Return the tokens that the server compares for a value of the filter."""
-        analyzer = Analyzer.of(self.definition)
+        analyzer = self._analyzer
         stopwords = frozenset[str]()
         if analyzer.tokenization == "word" or not has_change(release, _FIRST_WITH_STOPWORDS_ONLY_IN_WORDS):
             stopwords = stopwords_of(self.definition, section(self.owner, "invertedIndexConfig"))

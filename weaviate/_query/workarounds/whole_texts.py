@@ -1,7 +1,8 @@
 """The filters of typed classes, such as `Account.status == "Verified"`, compare texts as whole values."""
 
-from collections.abc import Generator, Iterable, Sequence
+from collections.abc import Callable, Generator, Iterable, Sequence
 from dataclasses import replace
+from itertools import islice
 from typing import Any
 
 from weaviate._core.definitions import expiry_filter, has_several_shards
@@ -256,9 +257,9 @@ class WholeTexts(Workaround):
         size = min(most, max(2 * number, _FIRST_CANDIDATES))
         while number <= size:
             rows: Rows = yield light.changed(offset=0, limit=size)
-            uuids = [row[_HIDDEN_UUID.key]["id"] for row in rows if _all_match(light, [row], texts)]
-            if len(uuids) >= number or (len(rows) < size and not may_expire):
-                return uuids[:number]
+            uuids = [row[_HIDDEN_UUID.key]["id"] for row in islice(filter(_row_check(light, texts), rows), number)]
+            if len(uuids) == number or (len(rows) < size and not may_expire):
+                return uuids
             if len(rows) < size or size == most:
                 break
             size = min(most, size * _GROWTH)
@@ -356,9 +357,14 @@ def _is_plain_query(request: ClassRequest) -> bool:
     return not (request.offset and request.embeds)  # the objects before the page would cost another embedding
 
 
-def _all_match(request: ClassRequest, rows: Rows, texts: Sequence[TextCondition]) -> bool:
+def _row_check(request: ClassRequest, texts: Sequence[TextCondition]) -> Callable[[JsonObject], bool]:
+    """Return a function that tells whether a row of a request has the whole texts."""
     keys = {text.path[0]: request.key_of(text.path[0]) or "" for text in texts}
-    return all(text.matches({name: row.get(key) for name, key in keys.items()}) for row in rows for text in texts)
+    return lambda row: all(text.matches({name: row.get(key) for name, key in keys.items()}) for text in texts)
+
+
+def _all_match(request: ClassRequest, rows: Rows, texts: Sequence[TextCondition]) -> bool:
+    return all(map(_row_check(request, texts), rows))
 
 
 def _has_right_start(page: ClassRequest, texts: Sequence[TextCondition]) -> Generator[ClassRequest, Rows, bool]:
