@@ -1,5 +1,6 @@
 """One request through a transport of httpx2 or httpx, whether it is the client's own or a user's."""
 
+import ssl
 import sys
 from collections.abc import Awaitable, Callable
 from contextlib import aclosing
@@ -112,10 +113,6 @@ class Exchange:
         before, self._progress_at = self._progress_at, self.deadline.clock()
         self.deadline.extend(size, self._progress_at - before)
 
-    def is_timeout(self, error: Exception) -> bool:
-        """Return True if an error means that a wait has ended."""
-        return isinstance(error, (self.library.TimeoutException, TimeoutError))
-
     def may_be_sent(self, error: Exception) -> bool:
         """Return False if an error proves that the request was not sent. Only then is a write sent again."""
         library = self.library
@@ -125,12 +122,13 @@ class Exchange:
 
     def error(self, error: Exception) -> WeaviateConnectionError:
         """Convert an error of the library to this package's connection error or timeout error."""
+        reason = TimeoutError() if _had_no_time_left(error) else error
         ours = request_error(
             self.request,
             str(self.url),
             self.deadline,
-            error,
-            timeout=self.is_timeout(error),
+            reason,
+            timeout=isinstance(reason, (self.library.TimeoutException, TimeoutError)),
             sent=self.may_be_sent(error),
             secure_proxy=self.secure_proxy,
         )
@@ -181,6 +179,12 @@ def _decode_headers(pairs: list[tuple[bytes, bytes]]) -> dict[str, str]:
             separator = "\n" if name == "set-cookie" else ", "  # cookies can contain commas
             headers[name] += separator + value
     return headers
+
+
+def _had_no_time_left(error: Exception) -> bool:
+    """Return True for what a socket raises if its timeout is 0, because the deadline had passed before the wait."""
+    reasons = error.__cause__.args[:1] if error.__cause__ else ()  # httpcore's error holds that of the socket
+    return any(isinstance(each, (BlockingIOError, ssl.SSLWantReadError, ssl.SSLWantWriteError)) for each in reasons)
 
 
 def _is_lost_connection_of_aiohttp(cause: BaseException | None) -> bool:

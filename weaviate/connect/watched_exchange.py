@@ -30,8 +30,6 @@ SLICE = 64 * 1024
 _WAIT_FOR_REFUSAL = 1.0
 """The seconds for which an upload without its end waits for a response."""
 
-_NO_TIME_LEFT = (BlockingIOError, ssl.SSLWantReadError, ssl.SSLWantWriteError)
-
 _GZIP = frozenset({"gzip", "x-gzip"})
 
 _CURRENT: ContextVar[WatchedExchange] = ContextVar("exchange")
@@ -131,11 +129,6 @@ class WatchedExchange(Exchange):
         except ssl.SSLError as error:
             return not isinstance(error, ssl.SSLWantReadError)
         return True
-
-    def is_timeout(self, error: Exception) -> bool:
-        """Also return True for what a socket raises if no time is left, as it may with the coarse clock of Windows."""
-        reason = error.__cause__.args[:1] if error.__cause__ else ()  # httpcore2's error holds that of the socket
-        return super().is_timeout(error) or any(isinstance(each, _NO_TIME_LEFT) for each in reason)
 
     def may_be_sent(self, error: Exception) -> bool:
         """Return False if the request was not sent. That includes each failure of a proxy's tunnel."""

@@ -7,7 +7,7 @@ import httpx2
 import pytest
 
 import weaviate
-from tests.support.loopback import Loopback, drip, respond
+from tests.support.loopback import Loopback, drip, respond, silence
 from tests.support.stand_ins import URL, Clock, ScriptedTransport, answer, client_of
 from weaviate.connect import Deadline, Request
 from weaviate.connect.encoding import ServerUrl
@@ -225,6 +225,14 @@ def test_the_total_timeout_ends_a_dripping_response(connect):
 
     with Loopback(drip_body) as server, pytest.raises(WeaviateTimeoutError, match="total timeout of 0.2 s"):
         connect(server.url, additional_config=weaviate.Config(total_timeout=0.2))
+
+
+def test_a_deadline_that_has_passed_before_the_request_is_a_timeout(library):
+    with Loopback(silence) as server, library.HTTPTransport(verify=False) as given:
+        transport = UserTransport(given, ServerUrl.parse(server.url))
+
+        with pytest.raises(WeaviateTimeoutError, match="within the total timeout of 3 s"):
+            transport.send(REQUEST, Deadline(2, 5, 999, Clock(1000), total=3))
 
 
 def test_the_size_of_a_response_is_limited(connect):
