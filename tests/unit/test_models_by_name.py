@@ -1,5 +1,7 @@
 """A class from `with_class_name` has the model of its original, also in a call that names it by a string."""
 
+import gc
+
 import pytest
 
 import weaviate
@@ -63,6 +65,21 @@ def test_a_name_that_was_written_to_before_it_was_given_gets_the_model(module):
     client.data_object.update({"text": "ocean"}, "Late", ONE)
 
     assert vector(client, "Late") == [1.0, 5.0]
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
+def test_a_name_keeps_its_model_after_its_typed_class_is_gone(module):
+    with_class_name(module.Memo, "Early")
+    client = client_with("Early", {module.Memo: model(1.0)})
+    for number in range(300):
+        with_class_name(module.Memo, f"Later{number}")
+    gc.collect()
+
+    for name in "Early", "Later0":
+        client.schema.ensure(CLASSES[1] | {"class": name})
+        client.data_object.create({"text": "sea"}, name, ONE)
+        assert vector(client, name) == [1.0, 3.0]
 
 
 def test_a_declaration_by_a_string_follows_the_typed_class_of_a_call(module):

@@ -168,6 +168,8 @@ class Declarations:
             )
         self._by_class: dict[str, dict[str, _Declaration]] = {}
         self._typed_classes = frozenset(key for key in argument if isinstance(key, type))
+        for model in self._typed_classes:
+            _other_names(model)
         for key, given in argument.items():
             name = class_name_of(key, "each key of embed")
             if name in self._by_class:
@@ -212,10 +214,11 @@ class Declarations:
         if original is not None and class_name_of(original) in self._by_class:
             if original not in self._typed_classes:  # `embed` names it by a string
                 self._typed_classes |= {original}
+                _other_names(original)
             return [class_name_of(original)]
         if isinstance(model, type):  # the call says that the class is another one
             return []
-        named = (each for each in self._typed_classes if name in vars(each).get("__other_names__", ()))
+        named = (each for each in self._typed_classes if name in _other_names(each))
         return sorted({class_name_of(each) for each in named})
 
     def _other_name(self, catalog: Catalog, name: str) -> Flow[str | None]:
@@ -254,6 +257,19 @@ class Declarations:
             )
         is_hidden = found.may_exist and found.definition is None
         return DeclaredClass(name, vectors, found.definition, None if is_hidden else properties_by_name(definition))
+
+
+def _other_names(model: Any) -> set[str]:
+    """Return the names that `with_class_name` gives a class. From the first call on, it keeps them for good.
+
+    A class without a declared model keeps none, so that a program can use any number of names.
+    """
+    if "__other_names__" not in vars(model):
+        model.__other_names__ = set[str]()
+        in_use = (each for each in model.__subclasses__() if vars(each).get("__original__") is model)
+        model.__other_names__.update(map(class_name_of, in_use))
+    names: set[str] = model.__other_names__
+    return names
 
 
 def _may_be_alias(catalog: Catalog, name: str) -> bool:

@@ -146,7 +146,7 @@ def test_queued_items_are_sent_when_the_program_ends(workers):
 @pytest.mark.parametrize(
     ("program", "when"),
     [
-        ("from weaviate.batch import engine; engine.EXIT_SECONDS = 0.2\nadd(30)", "before the program ended"),
+        ("from weaviate.batch._engine import engine; engine.EXIT_SECONDS = 0.2\nadd(30)", "before the program ended"),
         ("client.batch.configure(None, dynamic=False)\nadd(30)", "before the program ended"),
         ("add(30)\ndel client", "before the batch was dropped"),
     ],
