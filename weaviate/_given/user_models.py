@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import datetime
-import uuid as uuid_lib
 from collections.abc import Collection, Iterable, Mapping
 from decimal import Decimal
-from numbers import Number
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.log_once import log_once
-from weaviate._core.objects import Base64
+from weaviate._core.objects import Base64, in_fixed_order
 from weaviate._given.orm_rows import is_table_model, log_unwritten, reload_expired
 from weaviate.connect.base_connection import BaseConnection
 from weaviate.types import UUID, ClassName, JsonObject, TypedClass, is_mapping
@@ -97,17 +95,6 @@ def properties_of_dump(
     return with_server_names(values, item, class_name if isinstance(class_name, type) else None)
 
 
-def _has_same_hash_everywhere(value: object) -> bool:
-    """Return True for a number, a uuid or a time with a zone. A set of these has the same order in every process."""
-    return isinstance(value, (Number, uuid_lib.UUID)) or getattr(value, "tzinfo", None) is not None
-
-
-def _list_of_set(values: Collection[object], has_ints: bool) -> list[Any]:
-    """Sort a set whose order differs between processes. Other sets keep theirs, because uuids are derived from it."""
-    items = [_plain(item, has_ints) for item in values]
-    return items if all(map(_has_same_hash_everywhere, values)) else sorted(items, key=str)
-
-
 def _plain(value: Any, has_ints: bool) -> Any:
     """Convert a value of a pydantic model to a value that the client can serialize as JSON.
 
@@ -118,7 +105,8 @@ def _plain(value: Any, has_ints: bool) -> Any:
     if is_mapping(value):
         return {key: _plain(item, has_ints) for key, item in value.items()}
     if isinstance(value, (set, frozenset)):
-        return _list_of_set(cast("Collection[object]", value), has_ints)
+        members = cast("Collection[object]", value)
+        return in_fixed_order(members, [_plain(item, has_ints) for item in members])
     if isinstance(value, (list, tuple)):
         return [_plain(item, has_ints) for item in cast("Iterable[object]", value)]
     if isinstance(value, bytes):

@@ -8,6 +8,7 @@ import pytest
 
 import weaviate
 from tests.support.stand_ins import client_behind
+from tests.support.tools import generated_module
 from tests.unit.files.inputs import FORMS, IDS, written
 from weaviate.connect.transport import Response
 from weaviate.exceptions import UnexpectedStatusCodeException
@@ -141,3 +142,20 @@ def test_a_set_of_a_model_has_the_same_order_in_every_process(client):
         client.batch.import_objects([row], "Shift", uuid="content")
 
     assert [item["properties"]["tags"] for item in client.data_object.iterate("Shift")] == [tags]
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
+def test_a_set_for_a_typed_class_has_the_same_order_in_every_process(client, tmp_path):
+    properties = [{"name": "tags", "dataType": ["text[]"]}, {"name": "hours", "dataType": ["int[]"]}]
+    module = generated_module(tmp_path / "shifts.py", {"classes": [{"class": "Shift", "properties": properties}]})
+    client.schema.ensure(module)
+    tags = ["moon", "reef", "salt", "sea", "tide", "wave", "wind"]
+    hours = {9, 16, 2}  # their order is fixed already, and stored uuids depend on it
+
+    for row in module.Shift(tags=set(tags), hours=hours), module.Shift(tags=tags, hours=list(hours)):
+        client.batch.import_objects([row], module.Shift, uuid="content")
+    client.data_object.create({"tags": frozenset(tags), "hours": hours}, module.Shift)
+
+    stored = [(shift.tags, shift.hours) for shift in client.data_object.iterate(module.Shift)]
+    assert stored == [(tags, list(hours))] * 2
