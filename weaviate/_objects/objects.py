@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard, cast
 
 import orjson
 
-from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, split_vectors
-from weaviate._core.definitions import has_tenants, section
+from weaviate._core.arguments import beacon_of, check_type, class_name_of, get_valid_uuid, split_vectors, target_of
+from weaviate._core.definitions import has_tenants, reference_targets, section
 from weaviate._core.hints import is_about_vector_names
 from weaviate._core.marks import split_version
 from weaviate._core.objects import ClasslessTarget, vectors_of, with_vector_names
@@ -19,9 +19,9 @@ from weaviate._given.typed_objects import Sent, class_of_typed, uuid_of_typed
 from weaviate._objects.computed_objects import ComputedObjects
 from weaviate._objects.expired_objects import ExpiredObjectError, ExpiringClass
 from weaviate._server.aliases import class_to_ask
-from weaviate._server.catalog import read_classes, read_vector_names
+from weaviate._server.catalog import Catalog, is_hidden, read_classes, read_vector_names
 from weaviate._server.error_texts import RACES, is_name_taken, is_object_missing, is_uuid_taken
-from weaviate._server.objects import despite_other_writes, is_stored, object_exists, scoped
+from weaviate._server.objects import despite_other_writes, get_object, is_stored, object_exists, scoped
 from weaviate._server.written_vectors import fit_vectors, takes_default_name
 from weaviate._write import rules
 from weaviate._write.write import Target, Traits, way_to_accept
@@ -38,7 +38,17 @@ from weaviate.exceptions import (
     UnexpectedStatusCodeException,
     WriteRefusedError,
 )
-from weaviate.types import UUID, AnyDict, ClassName, JsonObject, TypedClass, VectorInput, is_list_or_tuple
+from weaviate.types import (
+    UUID,
+    AnyDict,
+    ClassName,
+    JsonObject,
+    TypedClass,
+    VectorInput,
+    is_list,
+    is_list_or_tuple,
+    is_object,
+)
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -479,6 +489,37 @@ def change_references(
     operation = build(class_name or "", uuid, name, body=body, consistency_level=level, tenant=tenant)
     response = yield from despite_other_writes(scoped(operation, class_name))
     _expect_object(response, f"{action} of property {name}", class_name, uuid, tenant, status)
+
+
+def stored_beacons(catalog: Catalog, source: ReferenceSource, uuid: str) -> Flow[list[str]]:
+    """Return the beacons that delete the references to `uuid`, for a call that does not name the target's class.
+
+    The server deletes only an equal beacon, and adds the class itself only if the property leads to a single one:
+    https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/objects/references_delete.go
+    """
+    plain = [beacon_of(uuid)]
+    name = source.property_name
+    definition = (yield from catalog.recent_class(source.class_name)) if source.class_name else None
+    if definition and len(reference_targets(definition).get(name, ())) < 2:
+        return plain
+    try:
+        stored = yield from get_object(
+            source.uuid, source.class_name, consistency_level=source.consistency_level, tenant=source.tenant
+        )
+    except UnexpectedStatusCodeException as error:
+        if not is_hidden(error):
+            raise
+        return plain
+    references = section(stored, "properties").get(name)
+    beacons = [item.get("beacon", "") for item in references if is_object(item)] if is_list(references) else []
+    found = sorted({beacon for beacon in beacons if beacon.lower().endswith(f"/{uuid}")})
+    classes = sorted({class_name for class_name, _ in map(target_of, found) if class_name})
+    if len(classes) > 1:
+        raise WriteRefusedError(
+            f"{name} refers to an object {uuid} in each of {' and '.join(classes)}: "
+            "pass to_class_name to say which reference to delete"
+        )
+    return found or plain
 
 
 def _expect_object(

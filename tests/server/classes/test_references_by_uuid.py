@@ -5,6 +5,7 @@ import pytest
 from tests.support.definitions import ONE, TWO
 from tests.support.tools import generated_module
 from weaviate import Tenant
+from weaviate.exceptions import WriteRefusedError
 
 pytestmark = pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")
 
@@ -112,6 +113,48 @@ def test_a_reference_that_was_added_without_the_class_of_its_target_is_deleted(c
     client.data_object.reference.delete(DISH, getattr(dishes, name), COOK)
 
     assert beacons(client, dishes, name) == []
+
+
+@pytest.mark.parametrize("tenant", [None, "south"])
+@pytest.mark.parametrize("is_typed", [True, False])
+@pytest.mark.filterwarnings("ignore:.*to_class_name:DeprecationWarning")
+@pytest.mark.same_on_all_versions
+def test_a_delete_without_the_class_of_its_target_finds_the_stored_reference(client, kitchen, is_typed, tenant):
+    dishes, cooks = kitchen(tenant)
+    reference = client.data_object.reference
+    reference.update(DISH, dishes.origin, [COOK, DISH], to_class_names=[cooks, dishes], tenant=tenant)
+
+    reference.delete(DISH, dishes.origin if is_typed else "origin", COOK, dishes.__collection__, tenant=tenant)
+
+    assert beacons(client, dishes, "origin", tenant) == [f"weaviate://localhost/{dishes.__collection__}/{DISH}"]
+
+
+@pytest.mark.same_on_all_versions
+def test_a_target_that_was_read_with_a_guessed_class_is_deleted(client, kitchen):
+    dishes, cooks = kitchen()
+    with pytest.warns(DeprecationWarning, match="to_object_class_name"), client.batch as batch:
+        batch.add_reference(DISH, dishes, "origin", COOK)
+    client.data_object.reference.add(DISH, dishes.origin, COOK, to_class_name=cooks)
+    dish = client.data_object.get_by_id(DISH, class_name=dishes)
+
+    client.data_object.reference.delete(dish, dishes.origin, dish.origin[0])
+
+    assert beacons(client, dishes, "origin") == []
+
+
+@pytest.mark.filterwarnings("ignore:.*to_class_name:DeprecationWarning")
+@pytest.mark.same_on_all_versions
+def test_a_delete_by_a_uuid_that_the_targets_of_two_classes_have_is_refused(client, kitchen):
+    dishes, cooks = kitchen()
+    client.data_object.create({}, dishes, COOK)
+    reference = client.data_object.reference
+    reference.update(DISH, dishes.origin, [COOK, COOK], to_class_names=[cooks, dishes])
+
+    with pytest.raises(WriteRefusedError, match="pass to_class_name"):
+        reference.delete(DISH, dishes.origin, COOK)
+    reference.delete(DISH, dishes.origin, COOK, to_class_name=dishes)
+
+    assert beacons(client, dishes, "origin") == [beacon_to(cooks)]
 
 
 @pytest.mark.same_on_all_versions
