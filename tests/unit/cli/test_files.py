@@ -487,6 +487,7 @@ OBJECTS = st.fixed_dictionaries({}, optional={f"p{index}": values for index, val
 @pytest.mark.parametrize("ending", ["jsonl", "csv", "parquet"])
 @given(rows=st.lists(st.tuples(OBJECTS, st.lists(FLOATS, min_size=2, max_size=2)), max_size=5))
 @example(rows=[({"p0": "\r"}, [0.0, 0.0])])
+@example(rows=[({"p4": "2263-01-01T00:00:00Z"}, [0.0, 0.0])])
 @example(rows=[({"p9": {"latitude": 0.0, "longitude": 9007200328482816.0}}, [0.0, 0.0])])
 @settings(max_examples=10, suppress_health_check=[HealthCheck.function_scoped_fixture])
 def test_an_export_can_be_imported(
@@ -501,10 +502,10 @@ def test_an_export_can_be_imported(
         server.schema.delete_class(name)
         server.schema.create_class({"class": name, "properties": PROPERTIES})
     for properties, vector in rows:
-        server.data_object.create(properties, "Old", vector=vector)
+        server.with_options(accept=["far-date"]).data_object.create(properties, "Old", vector=vector)
 
     exported = command("export", "--class", "Old", "--url", url, "--out", file, "--vectors")
-    imported = command("import", file, "--class", "New", "--url", url)
+    imported = command("import", file, "--class", "New", "--url", url, "--accept", "far-date")
 
     assert (exported.status, imported.status) == (0, 0), exported.err + imported.err
     old, new = (
