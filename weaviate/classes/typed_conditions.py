@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from functools import reduce
 from typing import Any, Generic, NoReturn, cast
 
-from weaviate._core.arguments import class_name_of
+from weaviate._core.arguments import class_name_of, copy_of_containers
 from weaviate._core.tokenization import Alternatives, Whole
 from weaviate.classes.property import TypedProperty, original_of
 from weaviate.classes.property_paths import R, Selectable, first_property
@@ -80,7 +80,7 @@ def _operands(where: dict[str, Any], operator: str) -> list[Any]:
 
 def _from_dict(where: AnyDict) -> Condition[Any]:
     """Wrap a filter dict, because `|` would merge two dicts into one filter."""
-    return Condition(dict(where))
+    return Condition(copy_of_containers(dict(where)))
 
 
 def _conditions(filters: Iterable[Any]) -> list[Condition[Any]]:
