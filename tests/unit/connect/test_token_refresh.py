@@ -18,7 +18,7 @@ from tests.unit.connect.login_world import TOKEN_ENDPOINT, WEAVIATE, Login, Worl
 from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, AuthClientPassword
 from weaviate.config import Retry
 from weaviate.connect.identity_provider import IdentityProvider
-from weaviate.connect.oidc import Token
+from weaviate.connect.oidc import Token, log_in
 from weaviate.connect.transport import Deadline
 from weaviate.exceptions import (
     AuthenticationFailedException,
@@ -417,7 +417,8 @@ class TestServerThatAcceptsNothing:
         assert world.issued == issued + 4
 
 
-def test_a_renewal_that_fails_leaves_the_servers_answer_and_warns_once():
+def test_a_renewal_that_fails_leaves_the_servers_answer_and_warns_once(monkeypatch):
+    monkeypatch.setitem(log_in.__kwdefaults__, "clock", Clock())  # after a second, the client would try again
     world = World()
     client = world.client(APPLICATION)
     world.accepted = "Bearer another"
