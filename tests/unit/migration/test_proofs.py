@@ -1,7 +1,5 @@
 """Each check before a delete of a migration, in a situation that only this check can notice."""
 
-from itertools import count
-
 import pytest
 
 from tests.support.definitions import ONE, THREE, TWO, prop, stored
@@ -19,11 +17,6 @@ from weaviate.exceptions import MigrationError, WeaviateBaseError
 
 LAST_DELETE = "DELETE /v1/schema/Article_v2"
 each_kind_of_class = pytest.mark.parametrize("tenant", [None, "a"])
-
-
-@pytest.fixture(autouse=True)
-def _each_write_has_its_own_millisecond(monkeypatch):
-    monkeypatch.setattr("time.time_ns", count(1_800_000_000 * 10**9, 10**6).__next__)
 
 
 # Before the switch

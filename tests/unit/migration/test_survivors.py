@@ -32,7 +32,7 @@ class Shops(ScriptedLocalMode):
     """The milliseconds that a request takes."""
 
     def __init__(self, age):
-        self.now = 1_800_000_000_000
+        self.now = 1_700_000_000_000
         super().__init__(now=lambda: self.now)
         self.before, self.after, self.is_killed = {}, {}, False
         self.client = weaviate.Client(":memory:", transport=self.local)
