@@ -21,6 +21,7 @@ from tests.support.stand_ins import (
     META,
     URL,
     AsyncTransport,
+    Clock,
     ScriptedLocalMode,
     ScriptedTransport,
     answer,
@@ -499,6 +500,7 @@ def test_the_cap_on_answers_is_a_setting_of_the_config():
 
 def test_a_server_that_is_down_is_named_with_the_reason(monkeypatch):
     monkeypatch.setattr(startup, "_POLL_INTERVAL", 0)
+    monkeypatch.setitem(weaviate.connect.Connection.__init__.__kwdefaults__, "clock", Clock())  # no probe times out
     port = free_port()
 
     with pytest.raises(

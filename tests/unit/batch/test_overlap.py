@@ -7,6 +7,7 @@ import pytest
 
 import weaviate
 from tests.support.loopback import Loopback, respond
+from weaviate.connect.http import HttpSettings
 
 
 def storing(before_each):
@@ -23,7 +24,8 @@ def storing(before_each):
 
 @pytest.mark.stress
 @pytest.mark.each_commit
-def test_objects_are_read_while_a_request_is_in_flight_and_are_sent_in_order():
+def test_objects_are_read_while_a_request_is_in_flight_and_are_sent_in_order(monkeypatch):
+    monkeypatch.setitem(HttpSettings.__init__.__kwdefaults__, "keep_alive", 600)  # a busy machine reads slowly
     next_is_read, stored = threading.Event(), []
 
     def notes():

@@ -26,7 +26,7 @@ from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.network import Network
-from weaviate.connect.transport import Timeouts
+from weaviate.connect.transport import Deadline, Timeouts
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
 pytestmark = pytest.mark.usefixtures("runner")
@@ -284,6 +284,13 @@ def within(seconds):
     return Timeouts(60, seconds, total=120).deadline(time.monotonic)
 
 
+class ShortOnceBegun(Deadline):
+    """Times out soon, but only after the first slice. A pause of the machine could otherwise prevent the upload."""
+
+    def extend(self, _size, _seconds):
+        object.__setattr__(self, "read", 0.1)
+
+
 @contextmanager
 def forked_child(last_act=lambda: None):
     """Keep a child alive, which has the sockets of this process, until the block ends."""
@@ -318,7 +325,7 @@ def test_the_rest_of_an_upload_that_timed_out_never_arrives(kind, tls, meanwhile
 
         with meanwhile():
             with pytest.raises(WeaviateTimeoutError) as raised:
-                transport.send(UPLOAD, within(0.1))
+                transport.send(UPLOAD, ShortOnceBegun(60, 60))
             reader.start_reading()  # the connection ends only with the child
 
         assert raised.value.is_partial
@@ -334,7 +341,7 @@ def test_the_rest_of_an_upload_does_not_arrive_while_the_event_loop_is_busy(tls)
         transport = AsyncHttpTransport(ServerUrl.parse(url), Network(verify=AUTHORITY), keep_alive=600)
         await transport.send(GET, within(60))
         with pytest.raises(WeaviateTimeoutError) as raised:
-            await transport.send(UPLOAD, within(0.1))
+            await transport.send(UPLOAD, ShortOnceBegun(60, 60))
         return raised.value.is_partial, reader.read()
 
     with Loopback(reader, tls=tls, early=True) as server:
