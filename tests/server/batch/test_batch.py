@@ -398,6 +398,8 @@ class LosesTheFirstAnswer(httpx.HTTPTransport):
         if request.url.path.endswith(("/batch/objects", "/BatchObjects")) and answer.status_code == 200:
             is_message = request.url.path.endswith("/BatchObjects")
             body = decode("BatchObjectsRequest", request.content) if is_message else json.loads(request.content)
+            if not body["objects"]:  # the client tries the link with it, if the first batch took over a second
+                return answer
             self.batches.append([item["uuid" if is_message else "id"] for item in body["objects"]])
             if len(self.batches) == 1:
                 answer.read()

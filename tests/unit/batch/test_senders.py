@@ -270,7 +270,8 @@ def test_variables_that_name_no_user_do_not_split_a_request(client, server):
     assert [len(write.labels) for write in server.writes] == [20]
 
 
-def test_each_request_costs_one_call_of_the_function_and_gets_a_fresh_token(server):
+def test_each_request_costs_one_call_of_the_function_and_gets_a_fresh_token(server, monkeypatch):
+    monkeypatch.setattr("weaviate.batch._engine.senders._FRESH_SECONDS", 600)  # for a machine that pauses
     numbers = count(1)
     client = connect(weaviate.Client, server, lambda: f"token-{next(numbers)}")
     first = next(numbers)
