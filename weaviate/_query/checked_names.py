@@ -1,4 +1,4 @@
-"""Wrong names that the server takes without an error: the class in a filter's path, and the property of a group."""
+"""Wrong names that the server takes without an error: in a filter's path, in a group, and in a grouped task."""
 
 from typing import Any
 
@@ -109,3 +109,36 @@ class GroupName(Workaround):
 def _group_path(request: ClassRequest) -> list[Any]:
     arguments = request.arguments
     return listed(section(arguments, "groupBy").get("path") if request.kind == "Get" else arguments.get("groupBy"))
+
+
+class TaskNames(Workaround):
+    """Refuse a grouped task whose `properties` are all missing from its class.
+
+    Symptom: the model gets no values, and answers anyway.
+    Remedy: none.
+    Cost: a cached lookup of the class definition, unless the query selects one of these properties.
+    """
+
+    name = "the properties of a grouped task"
+    faults = (server_faults.UNKNOWN_TASK_PROPERTIES,)
+    kinds = frozenset({"Get"})
+    triggers = frozenset({"generate"})
+
+    def applies(self, request: ClassRequest) -> bool:
+        return bool(_unselected_task_names(request))
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        for names in _unselected_task_names(request):
+            definition = yield from self.server.definition_if_known()
+            if properties_by_name(definition).keys().isdisjoint(names):  # the cached class may lack a new property
+                definition = yield from self.server.definition_if_known(*names)
+            if definition and properties_by_name(definition).keys().isdisjoint(names):
+                raise QueryValueError(no_property("grouped_properties", names[:1], definition))
+        return (yield from rows_of(request))
+
+
+def _unselected_task_names(request: ClassRequest) -> list[list[str]]:
+    """Return the `properties` of each grouped task, unless the server checks one of them as a selected field."""
+    tasks = (section(field.arguments, "groupedResult") for _, field in request.nested({"generate"}))
+    lists = (listed(task.get("properties")) for task in tasks if task.get("task"))
+    return [names for names in lists if names and not any(map(request.key_of, names))]
