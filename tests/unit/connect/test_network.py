@@ -262,7 +262,7 @@ def test_a_server_that_does_not_get_on_with_its_hello_is_left_at_the_deadline(be
     with listening(behave) as url:
         started = time.monotonic()
 
-        with pytest.raises(WeaviateTimeoutError, match="GET /schema of .* timed out") as caught:
+        with pytest.raises(WeaviateTimeoutError, match="GET /schema of .* timed out: no connection within") as caught:
             send(url, settings, GET, Deadline(60, 60, time.monotonic() + 0.2))
 
         assert not caught.value.sent
