@@ -107,6 +107,7 @@ class Relay:
             closing(await asyncio.start_server(cross, sock=near, backlog=512, limit=_BUFFER)),
         ):
             await asyncio.wrap_future(self._stopped)
+            await _stop_accepting(near, far)
 
     def _start(self, handler: Handler, reader: StreamReader, writer: StreamWriter) -> None:
         async def handle() -> None:
@@ -270,6 +271,15 @@ def _listener(*, is_thin: bool) -> socket.socket:
     listener.bind((_HOST, 0))
     listener.listen(512)
     return listener
+
+
+async def _stop_accepting(*listeners: socket.socket) -> None:
+    """Let the connections that were just accepted reach their handlers. asyncio leaks them if its server closes first."""
+    for listener in listeners:
+        with suppress(NotImplementedError):  # on Windows
+            asyncio.get_running_loop().remove_reader(listener)
+    for _ in range(10):
+        await asyncio.sleep(0)
 
 
 async def _read(reader: StreamReader, most: int = _LARGEST_PIECE) -> bytes:
