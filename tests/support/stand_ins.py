@@ -7,6 +7,7 @@ import json
 import re
 import signal
 import sys
+import threading
 import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
@@ -261,6 +262,13 @@ def press_ctrl_c(process) -> None:
     while status.exists() and "(running)" in status.read_text():
         time.sleep(0.01)
     process.send_signal(signal.SIGINT)
+
+
+def wait_for_reader_of_pipe() -> None:
+    """Wait for the thread that reads standard input. It would fail on a closed pipe, perhaps during a later test."""
+    for thread in threading.enumerate():
+        if thread.name.endswith("(_read)"):
+            thread.join(60)
 
 
 Exchange = Callable[..., tuple[int, Any]]

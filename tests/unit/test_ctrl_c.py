@@ -11,7 +11,7 @@ from types import SimpleNamespace
 import pytest
 
 import weaviate
-from tests.support.stand_ins import answer, serving
+from tests.support.stand_ins import answer, serving, wait_for_reader_of_pipe
 from weaviate.cli.command_line import main
 from weaviate.local.server import Server
 
@@ -143,7 +143,6 @@ def test_an_export_loses_no_batch_if_the_interrupt_comes_while_it_starts_a_read(
 
 def test_a_wait_for_standard_input(monkeypatch, tmp_path):
     (reader, writer), is_opened = os.pipe(), threading.Event()
-    earlier = set(threading.enumerate())
 
     def fileno():
         is_opened.set()
@@ -152,9 +151,7 @@ def test_a_wait_for_standard_input(monkeypatch, tmp_path):
     monkeypatch.setattr(sys, "stdin", SimpleNamespace(fileno=fileno))
     with ctrl_c_after(is_opened, lambda: os.close(writer)):
         status = main(["import", "-", "--class", "Article", "--url", str(tmp_path / "library.db")])
-    for thread in set(threading.enumerate()) - earlier:
-        if thread.name.endswith("(_read)"):  # it would fail on a closed pipe, during a later test
-            thread.join(60)
+    wait_for_reader_of_pipe()
     os.close(reader)
 
     assert status == 130

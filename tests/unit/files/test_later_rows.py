@@ -10,6 +10,8 @@ import numpy as np
 import pyarrow as pa
 import pytest
 
+from tests.support.stand_ins import wait_for_reader_of_pipe
+
 UUID, CHECKSUM, INSTANT = "0a000000-0000-4000-8000-00000000000a", "ab" * 16, "2024-03-25T00:00:00Z"
 PLACE = {"latitude": 52.5, "longitude": 4.25}
 FIX = "create the class before the import"
@@ -56,7 +58,10 @@ def load_pipe(books, monkeypatch):
         threading.Thread(target=write, daemon=True).start()
         with os.fdopen(reading) as pipe:
             monkeypatch.setattr("sys.stdin", pipe)
-            return books.load("-", **options)
+            try:
+                return books.load("-", **options)
+            finally:
+                wait_for_reader_of_pipe()
 
     return load
 
