@@ -232,6 +232,7 @@ class TestALookUpWithoutVectors:
     def _filled(self, load):
         load(self.ROWS)
 
+    @pytest.mark.not_for("memory", "file")  # two clients of local mode share no objects
     def test_an_object_that_has_lost_its_vector_gets_one_and_no_other_is_written(
         self, client, connect, class_name, load
     ):

@@ -27,7 +27,7 @@ QUERIES = [
 
 def definition(name, nested="isbn"):
     details = {"name": "details", "dataType": ["object"], "nestedProperties": [{"name": nested, "dataType": ["text"]}]}
-    return {"class": name, "properties": [{"name": "title", "dataType": ["text"]}, details]}
+    return {"class": name, "vectorizer": "none", "properties": [{"name": "title", "dataType": ["text"]}, details]}
 
 
 def outcome(client, text):
