@@ -33,7 +33,7 @@ from tests.support.stand_ins import answer
 if TYPE_CHECKING:
     from weaviate.connect import Request, Response
 
-LAST_RELEASE = "cb341286"
+LAST_RELEASE = "c841c492"
 VECTORIZER = "text2vec-ollama"
 
 PROPERTIES = [{"name": "title", "dataType": ["text"]}, {"name": "number", "dataType": ["int"]}]
