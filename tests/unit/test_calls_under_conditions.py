@@ -29,9 +29,9 @@ from weaviate.exceptions import WeaviateBaseError
 TABLE = """
 call                             plain  tenant  alias  typed  numpy  inactive  role   app   own  typed+numpy+own
 data_object.create                   1       1      1      2      1        1!     1     1     1                2
-data_object.update                   1       1      1      2      1        1!     1     1     1                2
-data_object.replace                  1       1      1      2      1        1!     1     1     1                2
-data_object.replace:upsert           2       2      2      3      2        1!     2     2     2                3
+data_object.update                   2       2      2      2      2        2!     2     2     2                2
+data_object.replace                  2       2      2      2      2        2!     2     2     2                2
+data_object.replace:upsert           3       3      3      3      3        2!     3     3     3                3
 data_object.delete                   1       1      1      1      1        1!     1     1     1                1
 data_object.validate                 1       1      1      1      1         1     1     1     1                1
 data_object.validate:wrong           1       1      1      1      1         1     1     1     1                1
@@ -58,8 +58,8 @@ batch.flush                          1       1      1      2      1        1!   
 batch.import_objects                 3       3      3      3      4        4!    1!     3     4                5
 batch.import_objects:skip            3       3      3      3      3       10!     6     3     3                3
 batch.import_objects:skip_many       3       3      3      3      3       10!     6     3     3                3
-batch.update_objects                 2       2      2      2      4        2!     3     2     2                4
-batch.update_objects:upsert          5       5      5      5      7        3!     6     5     5                7
+batch.update_objects                 3       3      3      3      5        9!     3     3     3                5
+batch.update_objects:upsert          6       6      6      6      8       10!     6     6     6                8
 batch.update_objects:where           4       4      4      4      4        5!     6     4     4                4
 batch.update_objects:exact           4       4      4      4      4        7!    3!     4     4                4
 batch.delete_objects                 3       3      3      3      3        4!     3     3     3                3
@@ -73,9 +73,9 @@ query.raw                            2       2      2      C      2        3!   
 
 call                              429   503  restart  starting  starting+alias  QUORUM+starting+alias+own
 data_object.create                 1!     2       3!        1!              1!                         1!
-data_object.update                 1!    1!       1!        1!              1!                         1!
-data_object.replace                1!     2       3!        1!              1!                         1!
-data_object.replace:upsert         2!     4       4!        2!              2!                         2!
+data_object.update                 2!    3!       2!        3!              5!                         6!
+data_object.replace                2!     4       4!        3!              5!                         6!
+data_object.replace:upsert         3!     6       5!        4!              6!                         6!
 data_object.delete                  P     2       3!        1!              1!                         1!
 data_object.validate                P     2       3!        1?              1?                         1?
 data_object.validate:wrong          P     2       3!         1               1                          1
@@ -102,14 +102,14 @@ batch.flush                         4     2       4!         6               6  
 batch.import_objects                6     6       24        10              12                         14
 batch.import_objects:skip           6     6       24        10              12                         16
 batch.import_objects:skip_many      8     6       24        10              12                         16
-batch.update_objects                5     4       23        17              24                         11
-batch.update_objects:upsert         8     9       28        20              30                         14
+batch.update_objects                6     6       24        10              16                         11
+batch.update_objects:upsert         9    10       29        13              19                         14
 batch.update_objects:where          7     7       25        13              23                         27
 batch.update_objects:exact          7     7       25        15              25                         27
 batch.delete_objects                P    5!       3!        3!              3!                         4!
 batch.delete_objects:all            P    10       25        10              16                         25
 batch.delete_objects:words          P    6!       4!        6!              8!                         9!
-batch.delete_objects:exact          P    12       27        15              30                         35
+batch.delete_objects:exact          P    12       27        15              29                         35
 query.get                          3!     4       4!        4!              6!                         6!
 query.multi_get                    3!     4       4!        4!              6!                         6!
 query.aggregate                    3!     4       4!        4!              6!                         6!
@@ -117,9 +117,9 @@ query.raw                          3!     4       4!        4!              6!  
 
 call                             QUORUM+stale  ALL+stale  QUORUM+stale+down  QUORUM+viewer
 data_object.create                          1          1                  1             1!
-data_object.update                          1          1                  1             1!
-data_object.replace                         1          1                  1             1!
-data_object.replace:upsert                  2          2                  2             1!
+data_object.update                          2          2                  2             2!
+data_object.replace                         2          2                  2             2!
+data_object.replace:upsert                  3          3                  3             2!
 data_object.delete                          1          1                  1             1!
 data_object.validate                        1          1                  1              1
 data_object.validate:wrong                  1          1                  1              1
@@ -161,9 +161,9 @@ query.raw                                  2?         2?                 2?     
 
 call                             QUORUM+stale+alias+app  QUORUM+stale+own+503  election  QUORUM+election+alias
 data_object.create                                    1                     2         1                      1
-data_object.update                                    1                    1!        1!                     1!
-data_object.replace                                   1                     2         1                      1
-data_object.replace:upsert                            2                     4         2                      2
+data_object.update                                    2                    3!        2!                     2!
+data_object.replace                                   2                     4         2                      2
+data_object.replace:upsert                            3                     6         3                      3
 data_object.delete                                    1                     2         1                      1
 data_object.validate                                  1                     2         1                      1
 data_object.validate:wrong                            1                     2         1                      1
@@ -190,8 +190,8 @@ batch.flush                                           1                     2   
 batch.import_objects                                  5                    10         6                      8
 batch.import_objects:skip                             7                    14         6                      9
 batch.import_objects:skip_many                        7                    14         6                      9
-batch.update_objects                                  2                     4         5                      5
-batch.update_objects:upsert                           5                     9         8                      8
+batch.update_objects                                  2                     4         6                      5
+batch.update_objects:upsert                           5                     9         9                      8
 batch.update_objects:where                           18                    25         7                     15
 batch.update_objects:exact                           18                    25         7                     15
 batch.delete_objects                                  5                    9!         3                      5
@@ -234,8 +234,8 @@ batch.flush                           1           1            1              1 
 batch.import_objects                  7           7           13             13                   13
 batch.import_objects:skip             6           6           17             17                   17
 batch.import_objects:skip_many        6           6           23             23                   23
-batch.update_objects                  2           2            7              7                    7
-batch.update_objects:upsert           5           5           10             10                   10
+batch.update_objects                  3           3            8              8                    8
+batch.update_objects:upsert           6           6           11             11                   11
 batch.update_objects:where            6           5           11             13                   13
 batch.update_objects:exact            6           5           12             13                   13
 batch.delete_objects                  4           4           4?             4?                   4?
