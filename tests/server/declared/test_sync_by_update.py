@@ -205,6 +205,7 @@ NEAR_VALUES = {
 
 
 @pytest.mark.stress
+@pytest.mark.since("1.30")  # 1.24 rejects a patch of an object without a vector, in a class that has vectors
 def test_a_value_is_skipped_only_if_its_write_would_change_nothing(client, class_name):
     rows = {"old": [], "new": []}
     for number, (data_type, values) in enumerate(NEAR_VALUES.items()):
