@@ -115,7 +115,7 @@ def test_groups(books):
     assert {topic: numbers(group) for topic, group in hybrid.groups.items()} == {"food": [3], "sea": [0]}
 
 
-@pytest.mark.parametrize(("balance", "expected"), [(0, [0, 3, 1]), (1, [0, 1, 2])])
+@pytest.mark.parametrize(("balance", "expected"), [(0, [0, 3, 2]), (1, [0, 1, 2])])
 def test_diversity(books, balance, expected):
     selection = Diversity.mmr(limit=3, balance=balance)
 

@@ -234,7 +234,7 @@ class TestWhatOnlySearchMessagesHave:
     def test_diversity_prefers_objects_that_differ(self, client, make_class):
         name = make_class({"name": "number", "dataType": ["int"]})
         for number in range(6):
-            # Servers compare the stored vectors as if their length was 1.
+            # 1.39.0 compares the stored vectors as if their length was 1.
             vector = [math.cos(number / 10), math.sin(number / 10)]
             client.data_object.create({"number": number}, name, vector=vector)
         query = client.query.get(name, ["number"]).with_near_vector({"vector": [1.0, 0.0]})
@@ -242,6 +242,17 @@ class TestWhatOnlySearchMessagesHave:
         found = query.with_mmr(2, balance=0.1).do()["data"]["Get"][name]
 
         assert [row["number"] for row in found] == [0, 5]
+
+    @pytest.mark.since("1.41")
+    def test_diversity_by_cosine_ignores_the_lengths_of_vectors(self, client, make_class):
+        name = make_class({"name": "number", "dataType": ["int"]})
+        for number, vector in enumerate([[1, 0], [4, 1], [1, 1], [0, 1]]):
+            client.data_object.create({"number": number}, name, vector=vector)
+        query = client.query.get(name, ["number"]).with_near_vector({"vector": [1.0, 0.0]})
+
+        found = query.with_mmr(3, balance=0).do()["data"]["Get"][name]
+
+        assert [row["number"] for row in found] == [0, 3, 2]
 
     def test_a_hybrid_search_takes_a_multi_vector(self, client, make_class):
         index = {"vectorIndexType": "hnsw", "vectorIndexConfig": {"multivector": {"enabled": True}}}

@@ -385,5 +385,7 @@ def _in_diverse_order(
 
 
 def _distance(metric: str, one: array[float], other: array[float]) -> float:
-    """Return the distance of two vectors for MMR. For cosine, the server assumes that both are normalized."""
-    return max(0.0, 1 + METRICS["dot"](one, other)) if metric == "cosine" else METRICS[metric](one, other)
+    """Return the distance of two vectors for MMR."""
+    if metric == "cosine":
+        return max(0.0, 1 + METRICS["dot"](unit(one), unit(other)))
+    return METRICS[metric](one, other)
