@@ -73,7 +73,8 @@ DATES = [
 @pytest.mark.stress
 def test_short_and_long_pages_are_sorted_between_writes(data_type, ascending, missing, order, monkeypatch):
     monkeypatch.setattr("weaviate.local.storage.partition.SAMPLE_STEP", 3)
-    draw, client, values, ranks = random.Random(1), weaviate.Client(":memory:"), [*missing, *ascending], {}
+    draw, values, ranks = random.Random(1), [*missing, *ascending], {}
+    client = weaviate.Client(":memory:").with_options(accept=["far-date"])
     client.schema.create_class({"class": "A", "properties": [prop("v", data_type)]})
 
     for writes, limit in [(100, 3), *[(8, 3)] * 6, (8, 70), (8, 200)]:

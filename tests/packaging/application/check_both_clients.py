@@ -23,8 +23,15 @@ def texts(documents):
     return [each.page_content for each in documents]
 
 
+def create_class(official, name, **settings):
+    """The store's own class has no vector settings, so from Weaviate 1.40 on, it takes no vectors."""
+    properties = [{"name": "text", "dataType": ["text"]}]
+    official.collections.create_from_dict({"class": name, "vectorizer": "none", "properties": properties, **settings})
+
+
 @pytest.fixture
 def store(official, name):
+    create_class(official, name)
     store = WeaviateVectorStore(official, name, "text", embedding=Words())
     store.add_texts([TIDES, BREAD, OCTOPUSES], metadatas=[{"year": 1951}, {"year": 1960}, {"year": 2001}])
     return store
@@ -48,6 +55,7 @@ def test_langchain_searches_filters_and_deletes(store):
 
 
 def test_langchain_keeps_tenants_apart(official, name):
+    create_class(official, name, multiTenancyConfig={"enabled": True})
     store = WeaviateVectorStore(official, name, "text", embedding=Words(), use_multi_tenancy=True)
     store.add_texts([TIDES], tenant="first")
     store.add_texts([BREAD], tenant="second")
