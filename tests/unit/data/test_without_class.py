@@ -1,5 +1,6 @@
 """Calls without a class name, as old programs make them: the path without the class, and one deprecation warning."""
 
+import json
 import warnings
 
 import httpx
@@ -68,14 +69,15 @@ def test_a_list_does_not_warn(warned):
     ],
 )
 def test_references(call, method, status, source, target, path, beacon, count, warned):
-    client, server = client_of(httpx.Response(status))
+    client, server = client_by(lambda sent: httpx.Response(404 if sent.method == "GET" else status))
 
     getattr(client.data_object.reference, call)(A, "author", B, source, target, "ONE", "t")
 
-    (request,) = server.requests
+    *reads, request = server.requests
+    assert {each.method for each in reads} == ({"GET"} if call == "delete" and target is None else set())
     assert (request.method, request.url.path) == (method, f"/v1/objects{path}/references/author")
     assert dict(request.url.params) == {"consistency_level": "ONE", "tenant": "t"}
-    assert server.bodies == [[{"beacon": beacon}] if call == "update" else {"beacon": beacon}]
+    assert json.loads(request.content) == ([{"beacon": beacon}] if call == "update" else {"beacon": beacon})
     assert len(warned) == count
 
 
