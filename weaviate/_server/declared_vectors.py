@@ -266,7 +266,7 @@ def _other_names(model: Any) -> set[str]:
     """
     if "__other_names__" not in vars(model):
         model.__other_names__ = set[str]()
-        in_use = (each for each in model.__subclasses__() if vars(each).get("__original__") is model)
+        in_use = (each for each in model.__subclasses__() if getattr(each, "__original__", None) is model)
         model.__other_names__.update(map(class_name_of, in_use))
     names: set[str] = model.__other_names__
     return names
