@@ -86,3 +86,26 @@ def write_failed_rows():
     write_local_file(TENANTS)
     _run("export", "--class", "Book", "--tenant", "anna", "--vectors", "--out", "export.jsonl")
     _run("import", "export.jsonl", "--class", "Book", "--tenant", "carl", "--failed", "books.jsonl", status=1)
+
+
+def write_failed_rows_without_keys():
+    """Import two files by their content. One has a price that is no number, and one a vector that is too long."""
+    properties = [item for item in BOOK["properties"] if item["name"] in {"title", "price", "sequel"}]
+    with weaviate.Client(path="library.db") as client:
+        client.schema.create_class({"class": "Book", "properties": properties})
+        client.data_object.create({"title": "Tides"}, "Book", ONE, [1, 2])
+    Path("books.csv").write_text("Title,price\nTides,1.5\nEels,many\n")
+    Path("sequels.csv").write_text(f"Title,sequel,vector\nEels,{ONE},[1 2 7.5]\n")
+    for source, failed in ("books.csv", "failed.jsonl"), ("sequels.csv", "failed-sequels.jsonl"):
+        _run("import", source, "--class", "Book", "--uuid", "content", "--failed", failed, status=1)
+
+
+def write_position():
+    """Save the position of a tenant's export after its first object."""
+    write_local_file(TENANTS)
+    with (
+        weaviate.Client(path="library.db") as client,
+        client.data_object.export("Book", tenant="anna", batch_size=1) as export,
+    ):
+        next(export)
+        Path("books.position").write_text(export.position)

@@ -10,10 +10,11 @@ import weaviate
 from tests.releases import stored_books
 from tests.releases.releases import FORMATS
 from tests.releases.repeated_imports import CASES, SOURCES, class_name_of, read_record, repeat
-from tests.releases.stored_books import BOOKS, ONE, TENANTS
+from tests.releases.stored_books import BOOKS, ONE, TENANTS, THREE, TWO
 from tests.releases.write_formats import SAMPLES
 from tests.support.definitions import typed
 from weaviate.cli.command_line import main
+from weaviate.embedded import EmbeddedDB, EmbeddedOptions
 
 IMPORTS = read_record(FORMATS / "imports.jsonl")
 REFUSED = {
@@ -69,6 +70,35 @@ def test_an_export_of_format_1_for_spreadsheets_keeps_its_apostrophes(client):
     client.batch.import_objects(FORMATS / "export-1" / "books-spreadsheet.csv", "Book")
 
     assert books(client) == BOOKS | {ONE: ({"title": "'=SUM(A1)", "pages": 7}, [1.0, 0.0])}
+
+
+@pytest.mark.parametrize("sample", ["position-1", "position-2"])
+def test_a_saved_position_resumes_its_export(sample):
+    stored_books.write_local_file(TENANTS)
+    position = FORMATS.joinpath(sample, "books.position").read_text()
+
+    with weaviate.Client(path="library.db") as client:
+        rest = client.data_object.export("Book", tenant="anna", resume=position).to_dicts()
+
+    assert sorted(row["id"] for row in rest) == [TWO, THREE]
+
+
+def test_a_position_of_format_2_is_refused_in_another_tenant():
+    stored_books.write_local_file(TENANTS)
+    position = FORMATS.joinpath("position-2", "books.position").read_text()
+
+    with weaviate.Client(path="library.db") as client, pytest.raises(ValueError, match="an export of Book/bert"):
+        client.data_object.export("Book", tenant="bert", resume=position)
+
+
+def test_an_embedded_server_keeps_its_key_of_format_1():
+    sample = FORMATS / "embedded-key-1" / "weaviate-embedded.key"
+    copy = Path(shutil.copy(sample, "."))
+
+    database = EmbeddedDB(EmbeddedOptions(persistence_data_path=".", binary_path=".", port=0))
+
+    assert database.api_key == "sample-key"
+    assert copy.read_bytes() == sample.read_bytes()
 
 
 def test_a_backup_of_a_migration_restores_the_class_and_its_tenants():

@@ -32,6 +32,7 @@ COMMITS = {
     "0.19.0": "97ec2826",
     "0.23.0": "cb341286",
     "0.24.0": "c841c492",
+    "0.25.0": "4430c3d1",
 }
 SCENES = [("new alias", ""), ("moved alias", "a"), ("refill", "a"), ("alias to class", "")]
 MOVED_ALIASES = [("moved alias", ""), ("moved alias", "a")]
@@ -84,6 +85,13 @@ with weaviate.Client(path="begun.db") as client:
     client.data_object.create({"words": "7"}, "Article", "00000000-0000-0000-0000-000000000001", [7])
     client.schema.apply(Article, switch=False)
 """
+EMBEDDED_KEY = """
+import secrets
+from weaviate.embedded import EmbeddedDB, EmbeddedOptions
+
+secrets.token_urlsafe = lambda: "sample-key"  # a random key would look like a leaked secret
+assert EmbeddedDB(EmbeddedOptions(persistence_data_path=".", binary_path=".", port=0)).api_key
+"""
 BOOKS = f"""
 import runpy
 books = runpy.run_path({str(HERE / "stored_books.py")!r})
@@ -94,6 +102,10 @@ SAMPLES = {
     "export-1": ("0.23.0", BOOKS + 'books["write_exports"]()'),
     "backup": ("0.23.0", BOOKS + 'books["write_backup"]()'),
     "failed": ("0.23.0", BOOKS + 'books["write_failed_rows"]()'),
+    "failed-2": ("0.25.0", BOOKS + 'books["write_failed_rows_without_keys"]()'),
+    "position-1": ("0.24.0", BOOKS + 'books["write_position"]()'),
+    "position-2": ("0.25.0", BOOKS + 'books["write_position"]()'),
+    "embedded-key-1": ("0.25.0", EMBEDDED_KEY),
     "checkpoints/0.3.0.tar.xz": ("0.3.0", interrupted(1)),
     "checkpoints/0.4.0.tar.xz": ("0.4.0", interrupted(3)),
     "checkpoints/0.6.0-vector.tar.xz": ("0.6.0", RENAMED_VECTOR),
@@ -111,6 +123,9 @@ SAMPLES = {
     "checkpoints/0.24.0-typed.tar.xz": ("0.24.0", TYPED_CLASS),
 }
 """For each sample, the release that writes it, and a program that leaves its files in the current folder."""
+
+KEPT_FILES = ("books*", "sequels*", "failed*", "*.key")
+"""The files that go into a sample that is a folder."""
 
 
 def run_release(version, program, folder, *arguments):
@@ -136,8 +151,9 @@ def write_sample(target, version, program):
                     packed.add(file, file.name)
         else:
             target.mkdir()
-            for file in Path(folder).glob("books*"):
-                target.joinpath(file.name).write_bytes(file.read_bytes())
+            for pattern in KEPT_FILES:
+                for file in Path(folder).glob(pattern):
+                    target.joinpath(file.name).write_bytes(file.read_bytes())
 
 
 if __name__ == "__main__":
