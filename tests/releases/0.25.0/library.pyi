@@ -1,5 +1,5 @@
 # Made by `weaviate-codegen classes`. Not to be edited: run it again instead.
-# Schema: 4ed40c0d45790cb0
+# Schema: 56df906df75eff21
 # The types of a schema take less than those that they override, on purpose.
 # mypy: ignore-errors
 # pyright: basic, reportIncompatibleMethodOverride=false, reportIncompatibleVariableOverride=false
@@ -16,8 +16,7 @@ import datetime
 import typing
 from collections.abc import Sequence as _Sequence_
 from typing import Any as _Any_, Never as _Never_, overload as _overload_
-
-from typing_extensions import ReadOnly as _ReadOnly_, TypedDict as _TypedDict_, TypeVar as _TypeVar_
+from typing import ReadOnly as _ReadOnly_, TypedDict as _TypedDict_, TypeVar as _TypeVar_
 
 from weaviate import classes as wv
 from weaviate.classes.client_types import UUID as _UUID_, LinkTo as _LinkTo_, SequenceNotStr as _SequenceNotStr_
@@ -28,224 +27,154 @@ from weaviate.classes.client_types import checker, checks, dicts, queries, resou
 from weaviate.classes.client_types import arguments as _api_
 from weaviate.classes.client_types import AsyncRest as _AsyncRest_, Rest as _Rest_
 
-class ArticleDetails(wv.strict.Nested):
+class ArticleDetailsPrinter(wv.Nested):
+    """The value of Article.details.printer."""
+
+    city: wv.Text = ...
+
+class ArticleDetails(wv.Nested):
     """The value of Article.details."""
 
-    isbn: wv.Text = ...
-    price: wv.Number = ...
+    pages: wv.Int = ...
+    printer: wv.Object[ArticleDetailsPrinter] = ...
 
-class _ArticleDetailsNestedPath(wv.strict.NestedPath[wv.R, ArticleDetails, wv.strict.Via]):
+class ArticleEditions(wv.Nested):
+    """The value of Article.editions."""
+
+    note: wv.Text = ...
+    year: wv.Int = ...
+
+class _ArticleDetailsPrinterNestedPath(wv.NestedPath[wv.R, ArticleDetailsPrinter]):
+    """Article.details.printer in a query."""
+
+    city: wv.Text
+
+class _ArticleDetailsNestedPath(wv.NestedPath[wv.R, ArticleDetails]):
     """Article.details in a query."""
 
-    isbn: wv.strict.Words[typing.Literal["Article.details.isbn"], _ArticleProperties]
-    price: wv.strict.Number[typing.Literal["Article.details.price"], _ArticleProperties]
+    pages: wv.Int
+    printer: _ArticleDetailsPrinterNestedPath[wv.R]
 
-class _ArticleDetailsNestedProperty(wv.strict.Object[ArticleDetails]):
+class _ArticleEditionsNestedPath(wv.NestedPath[wv.R, ArticleEditions]):
+    """Article.editions in a query."""
+
+    note: wv.Text
+    year: wv.Int
+
+class _ArticleDetailsNestedProperty(wv.Object[ArticleDetails]):
     """The property Article.details."""
 
     if typing.TYPE_CHECKING:
 
         @typing.overload
-        def __get__(
-            self, instance: None, owner: type[wv.R], /
-        ) -> _ArticleDetailsNestedPath[wv.R, typing.Literal["Article.details"] | wv.strict.Id]: ...
+        def __get__(self, instance: None, owner: type[wv.R], /) -> _ArticleDetailsNestedPath[wv.R]: ...
         @typing.overload
-        def __get__(
-            self, instance: wv.strict.Behind[wv.R, wv.strict.Via], owner: object, /
-        ) -> _ArticleDetailsNestedPath[wv.R, typing.Literal["Article.details"] | wv.strict.Via]: ...
+        def __get__(self, instance: wv.Behind[wv.R], owner: object, /) -> _ArticleDetailsNestedPath[wv.R]: ...
         @typing.overload
-        def __get__(
-            self,
-            instance: wv.strict.HasSelected[
-                typing.Literal["Article.details"]
-            ] | wv.strict.HasSelected[_ArticleProperties],
-            owner: object,
-            /,
-        ) -> ArticleDetails | None: ...
+        def __get__(self, instance: object, owner: object, /) -> ArticleDetails | None: ...
 
-class _ArticleProperties(wv.Properties):
-    additional = wv.strict.Additional["Article", typing.Never]()
-    details: _ArticleDetailsNestedProperty = ...
-    has_authors: wv.strict.Reference[Author, typing.Literal["Article.has_authors"]] = ...
-    published_at: wv.strict.Date[typing.Literal["Article.published_at"], _ArticleProperties] = ...
-    section: wv.strict.Text[typing.Literal["Article.section"], _ArticleProperties] = ...
-    slug: wv.strict.Text[typing.Literal["Article.slug"], _ArticleProperties] = ...
-    tags: wv.strict.TextList[typing.Literal["Article.tags"], _ArticleProperties] = ...
-    title: wv.strict.Words[typing.Literal["Article.title"], _ArticleProperties] = ...
-    word_count: wv.strict.Int[typing.Literal["Article.word_count"], _ArticleProperties] = ...
-
-class Article(_ArticleProperties, wv.strict.Model[wv.strict.Selected, wv.strict.Search]):
-    """An object of Article."""
-
-    __collection__ = "Article"
-    additional = wv.strict.Additional["Article", typing.Never]()
-    uuid: wv.ObjectUuid = ...
-
-    @classmethod
-    def __checks__(cls) -> _Article_Checks: ...
-
-    @classmethod
-    def __vector_names__(cls) -> wv.VectorNames[Article, typing.Never]:
-        ...
-
-    @classmethod
-    def behind(cls, step: wv.strict.Step[wv.R, Article, wv.strict.Via], /) -> _ArticlePath[wv.R, wv.strict.Via]:
-        """The properties of Article behind a reference."""
-        ...
+class _ArticleEditionsNestedProperty(wv.ObjectList[ArticleEditions]):
+    """The property Article.editions."""
 
     if typing.TYPE_CHECKING:
 
-        @classmethod
-        def __tag__(cls) -> wv.strict.Tags[Article, _ArticleProperties | wv.strict.Id]: ...
-        @classmethod
-        def __default__(cls) -> Article[_ArticleProperties | wv.strict.Id, wv.strict.AllScores]: ...
-        @classmethod
-        def __select__(
-            cls, tag: wv.strict.Tags[Article, wv.strict.Tag], /
-        ) -> Article[wv.strict.Tag, wv.strict.AllScores]: ...
-        @classmethod
-        def __stored__(
-            cls, tag: wv.strict.Tags[Article, wv.strict.Tag], /
-        ) -> Article[wv.strict.Tag | wv.strict.Stored, wv.strict.NoScores]: ...
-        def __widen__(
-            self, row: Article[wv.strict.Before, wv.strict.Next], tag: wv.strict.Of[wv.strict.Tag], /
-        ) -> Article[wv.strict.Before | wv.strict.Tag, wv.strict.Next]: ...
-        def __generated__(self) -> Article[wv.strict.Selected | wv.strict.Generate, wv.strict.Search]: ...
-        def __reranked__(self) -> Article[wv.strict.Selected | wv.strict.Rerank, wv.strict.Search]: ...
-        def __by_keywords__(
-            self: Article[wv.strict.Before, wv.strict.AfterKeywords[wv.strict.Next]],
-        ) -> Article[wv.strict.Before, wv.strict.Next]: ...
-        def __grouped__(
-            self: Article[wv.strict.Before, wv.strict.AfterGrouping[wv.strict.Next]],
-        ) -> Article[wv.strict.Before, wv.strict.Next]: ...
-        def __linked__(
-            self, tag: typing.Literal["Article.has_authors"], /
-        ) -> Author[wv.strict.Selected, wv.strict.NoScores]: ...
+        @typing.overload
+        def __get__(self, instance: None, owner: type[wv.R], /) -> _ArticleEditionsNestedPath[wv.R]: ...
+        @typing.overload
+        def __get__(self, instance: wv.Behind[wv.R], owner: object, /) -> _ArticleEditionsNestedPath[wv.R]: ...
+        @typing.overload
+        def __get__(self, instance: object, owner: object, /) -> list[ArticleEditions] | None: ...
 
-class _ArticlePath(_ArticleProperties, wv.strict.Path[wv.R, wv.strict.Via, _ArticleProperties]):
-    """The properties of Article behind a reference."""
+class _ArticleProperties(wv.Properties):
+    additional = wv.LenientAdditional[typing.Literal["body", "title"]]()
+    counts: wv.IntList = ...
+    cover: wv.Blob = ...
+    dates: wv.DateList = ...
+    details: _ArticleDetailsNestedProperty = ...
+    editions: _ArticleEditionsNestedProperty = ...
+    flags: wv.BooleanList = ...
+    has_authors: wv.Reference[Author] = ...
+    """Who wrote it."""
+    in_print: wv.Boolean = ...
+    isbn: wv.Text = ...
+    key: wv.Uuid = ...
+    keys: wv.UuidList = ...
+    phone: wv.Phone = ...
+    place: wv.Geo = ...
+    published: wv.Date = ...
+    rating: wv.Number = ...
+    ratings: wv.NumberList = ...
+    related: wv.Reference[Author | Shelf] = ...
+    subtitle: wv.Text = ...
+    tags: wv.TextList = ...
+    title: wv.Text = ...
+    """The "title\""""
+    word_count: wv.Int = ...
 
-class _AuthorProperties(wv.Properties):
-    additional = wv.strict.Additional["Author", typing.Never]()
-    born: wv.strict.Date[typing.Literal["Author.born"], _AuthorProperties] = ...
-    lives_at: wv.strict.Geo[typing.Literal["Author.lives_at"], _AuthorProperties] = ...
-    name: wv.strict.Words[typing.Literal["Author.name"], _AuthorProperties] = ...
+class Article(_ArticleProperties, wv.Model):
+    """A written work."""
 
-class Author(_AuthorProperties, wv.strict.Model[wv.strict.Selected, wv.strict.Search]):
-    """An object of Author."""
-
-    __collection__ = "Author"
-    additional = wv.strict.Additional["Author", typing.Never]()
+    __collection__ = "Article"
+    additional = wv.LenientAdditional[typing.Literal["body", "title"]]()
+    __vectors__ = ("body", "title")
     uuid: wv.ObjectUuid = ...
 
     @classmethod
-    def __checks__(cls) -> _Author_Checks: ...
+    def __checks__(cls) -> _Article_ClassChecks: ...
+
+    @classmethod
+    def __vector_names__(cls) -> wv.VectorNames[Article, typing.Literal["body", "title"]]:
+        ...
+
+    @classmethod
+    def behind(cls, step: wv.Step[wv.R, Article], /) -> _ArticlePath[wv.R]:
+        """The properties of Article behind a reference."""
+        ...
+
+class _ArticlePath(_ArticleProperties, wv.Path[wv.R]):
+    """The properties of Article behind a reference."""
+
+class _AuthorProperties(wv.Properties):
+    additional = wv.LenientAdditional[typing.Never]()
+    born: wv.Date = ...
+    name: wv.Text = ...
+
+class Author(_AuthorProperties, wv.Model):
+    """An object of Author."""
+
+    __collection__ = "Author"
+    additional = wv.LenientAdditional[typing.Never]()
+    uuid: wv.ObjectUuid = ...
+
+    @classmethod
+    def __checks__(cls) -> _Author_ClassChecks: ...
 
     @classmethod
     def __vector_names__(cls) -> wv.VectorNames[Author, typing.Never]:
         ...
 
     @classmethod
-    def behind(cls, step: wv.strict.Step[wv.R, Author, wv.strict.Via], /) -> _AuthorPath[wv.R, wv.strict.Via]:
+    def behind(cls, step: wv.Step[wv.R, Author], /) -> _AuthorPath[wv.R]:
         """The properties of Author behind a reference."""
         ...
 
-    if typing.TYPE_CHECKING:
-
-        @classmethod
-        def __tag__(cls) -> wv.strict.Tags[Author, _AuthorProperties | wv.strict.Id]: ...
-        @classmethod
-        def __default__(cls) -> Author[_AuthorProperties | wv.strict.Id, wv.strict.AllScores]: ...
-        @classmethod
-        def __select__(
-            cls, tag: wv.strict.Tags[Author, wv.strict.Tag], /
-        ) -> Author[wv.strict.Tag, wv.strict.AllScores]: ...
-        @classmethod
-        def __stored__(
-            cls, tag: wv.strict.Tags[Author, wv.strict.Tag], /
-        ) -> Author[wv.strict.Tag | wv.strict.Stored, wv.strict.NoScores]: ...
-        def __widen__(
-            self, row: Author[wv.strict.Before, wv.strict.Next], tag: wv.strict.Of[wv.strict.Tag], /
-        ) -> Author[wv.strict.Before | wv.strict.Tag, wv.strict.Next]: ...
-        def __generated__(self) -> Author[wv.strict.Selected | wv.strict.Generate, wv.strict.Search]: ...
-        def __reranked__(self) -> Author[wv.strict.Selected | wv.strict.Rerank, wv.strict.Search]: ...
-        def __by_keywords__(
-            self: Author[wv.strict.Before, wv.strict.AfterKeywords[wv.strict.Next]],
-        ) -> Author[wv.strict.Before, wv.strict.Next]: ...
-        def __grouped__(
-            self: Author[wv.strict.Before, wv.strict.AfterGrouping[wv.strict.Next]],
-        ) -> Author[wv.strict.Before, wv.strict.Next]: ...
-
-class _AuthorPath(_AuthorProperties, wv.strict.Path[wv.R, wv.strict.Via, _AuthorProperties]):
+class _AuthorPath(_AuthorProperties, wv.Path[wv.R]):
     """The properties of Author behind a reference."""
 
-class _BookProperties(wv.Properties):
-    additional = wv.strict.Additional["Book", typing.Literal["cover", "plot"]]()
-    title: wv.strict.Words[typing.Literal["Book.title"], _BookProperties] = ...
-
-class Book(_BookProperties, wv.strict.Model[wv.strict.Selected, wv.strict.Search]):
-    """An object of Book."""
-
-    __collection__ = "Book"
-    additional = wv.strict.Additional["Book", typing.Literal["cover", "plot"]]()
-    __vectors__ = ("cover", "plot")
-    uuid: wv.ObjectUuid = ...
-
-    @classmethod
-    def __checks__(cls) -> _Book_Checks: ...
-
-    @classmethod
-    def __vector_names__(cls) -> wv.VectorNames[Book, typing.Literal["cover", "plot"]]:
-        ...
-
-    @classmethod
-    def behind(cls, step: wv.strict.Step[wv.R, Book, wv.strict.Via], /) -> _BookPath[wv.R, wv.strict.Via]:
-        """The properties of Book behind a reference."""
-        ...
-
-    if typing.TYPE_CHECKING:
-
-        @classmethod
-        def __tag__(cls) -> wv.strict.Tags[Book, _BookProperties | wv.strict.Id]: ...
-        @classmethod
-        def __default__(cls) -> Book[_BookProperties | wv.strict.Id, wv.strict.AllScores]: ...
-        @classmethod
-        def __select__(
-            cls, tag: wv.strict.Tags[Book, wv.strict.Tag], /
-        ) -> Book[wv.strict.Tag, wv.strict.AllScores]: ...
-        @classmethod
-        def __stored__(
-            cls, tag: wv.strict.Tags[Book, wv.strict.Tag], /
-        ) -> Book[wv.strict.Tag | wv.strict.Stored, wv.strict.NoScores]: ...
-        def __widen__(
-            self, row: Book[wv.strict.Before, wv.strict.Next], tag: wv.strict.Of[wv.strict.Tag], /
-        ) -> Book[wv.strict.Before | wv.strict.Tag, wv.strict.Next]: ...
-        def __generated__(self) -> Book[wv.strict.Selected | wv.strict.Generate, wv.strict.Search]: ...
-        def __reranked__(self) -> Book[wv.strict.Selected | wv.strict.Rerank, wv.strict.Search]: ...
-        def __by_keywords__(
-            self: Book[wv.strict.Before, wv.strict.AfterKeywords[wv.strict.Next]],
-        ) -> Book[wv.strict.Before, wv.strict.Next]: ...
-        def __grouped__(
-            self: Book[wv.strict.Before, wv.strict.AfterGrouping[wv.strict.Next]],
-        ) -> Book[wv.strict.Before, wv.strict.Next]: ...
-
-class _BookPath(_BookProperties, wv.strict.Path[wv.R, wv.strict.Via, _BookProperties]):
-    """The properties of Book behind a reference."""
-
 class _NoteProperties(wv.Properties):
-    additional = wv.strict.Additional["Note", typing.Never]()
-    text: wv.strict.Words[typing.Literal["Note.text"], _NoteProperties] = ...
+    additional = wv.LenientAdditional[typing.Never]()
+    text: wv.Text = ...
 
-class Note(_NoteProperties, wv.strict.Model[wv.strict.Selected, wv.strict.Search]):
+class Note(_NoteProperties, wv.Model):
     """An object of Note."""
 
     __collection__ = "Note"
-    additional = wv.strict.Additional["Note", typing.Never]()
+    additional = wv.LenientAdditional[typing.Never]()
     __multi_tenant__ = True
     uuid: wv.ObjectUuid = ...
 
     @classmethod
-    def __checks__(cls) -> _Note_Checks: ...
+    def __checks__(cls) -> _Note_ClassChecks: ...
 
     @classmethod
     def __tenant__(cls) -> str: ...
@@ -255,125 +184,152 @@ class Note(_NoteProperties, wv.strict.Model[wv.strict.Selected, wv.strict.Search
         ...
 
     @classmethod
-    def behind(cls, step: wv.strict.Step[wv.R, Note, wv.strict.Via], /) -> _NotePath[wv.R, wv.strict.Via]:
+    def behind(cls, step: wv.Step[wv.R, Note], /) -> _NotePath[wv.R]:
         """The properties of Note behind a reference."""
         ...
 
-    if typing.TYPE_CHECKING:
-
-        @classmethod
-        def __tag__(cls) -> wv.strict.Tags[Note, _NoteProperties | wv.strict.Id]: ...
-        @classmethod
-        def __default__(cls) -> Note[_NoteProperties | wv.strict.Id, wv.strict.AllScores]: ...
-        @classmethod
-        def __select__(
-            cls, tag: wv.strict.Tags[Note, wv.strict.Tag], /
-        ) -> Note[wv.strict.Tag, wv.strict.AllScores]: ...
-        @classmethod
-        def __stored__(
-            cls, tag: wv.strict.Tags[Note, wv.strict.Tag], /
-        ) -> Note[wv.strict.Tag | wv.strict.Stored, wv.strict.NoScores]: ...
-        def __widen__(
-            self, row: Note[wv.strict.Before, wv.strict.Next], tag: wv.strict.Of[wv.strict.Tag], /
-        ) -> Note[wv.strict.Before | wv.strict.Tag, wv.strict.Next]: ...
-        def __generated__(self) -> Note[wv.strict.Selected | wv.strict.Generate, wv.strict.Search]: ...
-        def __reranked__(self) -> Note[wv.strict.Selected | wv.strict.Rerank, wv.strict.Search]: ...
-        def __by_keywords__(
-            self: Note[wv.strict.Before, wv.strict.AfterKeywords[wv.strict.Next]],
-        ) -> Note[wv.strict.Before, wv.strict.Next]: ...
-        def __grouped__(
-            self: Note[wv.strict.Before, wv.strict.AfterGrouping[wv.strict.Next]],
-        ) -> Note[wv.strict.Before, wv.strict.Next]: ...
-
-class _NotePath(_NoteProperties, wv.strict.Path[wv.R, wv.strict.Via, _NoteProperties]):
+class _NotePath(_NoteProperties, wv.Path[wv.R]):
     """The properties of Note behind a reference."""
+
+class _ShelfProperties(wv.Properties):
+    additional = wv.LenientAdditional[typing.Never]()
+    meters: wv.Number = ...
+    place: wv.Text = ...
+
+class Shelf(_ShelfProperties, wv.Model):
+    """An object of Shelf."""
+
+    __collection__ = "Shelf"
+    additional = wv.LenientAdditional[typing.Never]()
+    uuid: wv.ObjectUuid = ...
+
+    @classmethod
+    def __checks__(cls) -> _Shelf_ClassChecks: ...
+
+    @classmethod
+    def __vector_names__(cls) -> wv.VectorNames[Shelf, typing.Never]:
+        ...
+
+    @classmethod
+    def behind(cls, step: wv.Step[wv.R, Shelf], /) -> _ShelfPath[wv.R]:
+        """The properties of Shelf behind a reference."""
+        ...
+
+class _ShelfPath(_ShelfProperties, wv.Path[wv.R]):
+    """The properties of Shelf behind a reference."""
 
 _State = _TypeVar_("_State", bound=queries.TenantMissing)
 _AnyState = _TypeVar_("_AnyState", bound=queries.TenantMissing, default=typing.Any)
 _Vector = _TypeVar_("_Vector", bound=str)
 _Pages = _TypeVar_("_Pages")
 
-_Article_TextEnds: typing.TypeAlias = typing.Literal["section", "slug", "tags", "title"]
+_Article_TextEnds: typing.TypeAlias = typing.Literal["isbn", "key", "keys", "subtitle", "tags", "title"]
 _Article_IntEnds: typing.TypeAlias = typing.Literal[
-    "hasAuthors", "len(section)", "len(slug)", "len(tags)", "len(title)", "wordCount",
+    "counts", "len(counts)", "len(dates)", "len(flags)", "hasAuthors", "len(isbn)", "len(keys)", "len(ratings)",
+    "related", "len(subtitle)", "len(tags)", "len(title)", "wordCount",
 ]
-_Article_DateEnds: typing.TypeAlias = typing.Literal["publishedAt"]
+_Article_NumberEnds: typing.TypeAlias = typing.Literal["rating", "ratings"]
+_Article_DateEnds: typing.TypeAlias = typing.Literal["dates", "published"]
+_Article_BooleanEnds: typing.TypeAlias = typing.Literal["flags", "inPrint"]
+_Article_GeoEnds: typing.TypeAlias = typing.Literal["place"]
 _Article_NullEnds: typing.TypeAlias = typing.Literal[
-    "hasAuthors", "publishedAt", "section", "slug", "tags", "title", "wordCount",
+    "counts", "dates", "flags", "hasAuthors", "inPrint", "isbn", "key", "keys", "place", "published", "rating",
+    "ratings", "related", "subtitle", "tags", "title", "wordCount",
 ]
-_Article_Vectors = _TypedDict_("_Article_Vectors", {})
-_ArticleDetails_Data = _TypedDict_("_ArticleDetails_Data", {"isbn": str | None, "price": float | None}, total=False)
-_ArticleDetails_Input = _TypedDict_(
-    "_ArticleDetails_Input", {"isbn": _ReadOnly_[str | None], "price": _ReadOnly_[float | None]}, total=False,
+_Article_Vectors = _TypedDict_("_Article_Vectors", {"body": list[float], "title": list[float]})
+_ArticleDetailsPrinter_Data = _TypedDict_("_ArticleDetailsPrinter_Data", {"city": str | None}, total=False)
+_ArticleDetails_Data = _TypedDict_(
+    "_ArticleDetails_Data", {"pages": int | None, "printer": _ArticleDetailsPrinter_Data | None}, total=False,
 )
-_ArticleDetails_Row = _TypedDict_("_ArticleDetails_Row", {"isbn": str | None, "price": float | None})
-_ArticleDetails_Stored = _TypedDict_("_ArticleDetails_Stored", {"isbn": str, "price": float})
+_ArticleEditions_Data = _TypedDict_("_ArticleEditions_Data", {"note": str | None, "year": int | None}, total=False)
+_ArticleDetailsPrinter_Input = _TypedDict_(
+    "_ArticleDetailsPrinter_Input", {"city": _ReadOnly_[str | None]}, total=False,
+)
+_ArticleDetails_Input = _TypedDict_(
+    "_ArticleDetails_Input",
+    {"pages": _ReadOnly_[int | None], "printer": _ReadOnly_[_ArticleDetailsPrinter_Input | None]}, total=False,
+)
+_ArticleEditions_Input = _TypedDict_(
+    "_ArticleEditions_Input", {"note": _ReadOnly_[str | None], "year": _ReadOnly_[int | None]}, total=False,
+)
+_ArticleDetailsPrinter_Row = _TypedDict_("_ArticleDetailsPrinter_Row", {"city": str | None})
+_ArticleDetails_Row = _TypedDict_(
+    "_ArticleDetails_Row", {"pages": int | None, "printer": _ArticleDetailsPrinter_Row | None},
+)
+_ArticleEditions_Row = _TypedDict_("_ArticleEditions_Row", {"note": str | None, "year": int | None})
+_ArticleDetailsPrinter_Stored = _TypedDict_("_ArticleDetailsPrinter_Stored", {"city": str})
+_ArticleDetails_Stored = _TypedDict_("_ArticleDetails_Stored", {"pages": int, "printer": _ArticleDetailsPrinter_Stored})
+_ArticleEditions_Stored = _TypedDict_("_ArticleEditions_Stored", {"note": str, "year": int})
 
 _Author_TextEnds: typing.TypeAlias = typing.Literal["name"]
 _Author_IntEnds: typing.TypeAlias = typing.Literal["len(name)"]
 _Author_DateEnds: typing.TypeAlias = typing.Literal["born"]
-_Author_GeoEnds: typing.TypeAlias = typing.Literal["livesAt"]
-_Author_NullEnds: typing.TypeAlias = typing.Literal["born", "livesAt", "name"]
+_Author_NullEnds: typing.TypeAlias = typing.Literal["born", "name"]
 _Author_Vectors = _TypedDict_("_Author_Vectors", {})
 _Author_Linked = _TypedDict_(
     "_Author_Linked",
-    {
-        "born": str | None,
-        "livesAt": dicts.GeoCoordinates | None,
-        "name": str | None,
-        "_additional": _api_.Additional[_Author_Vectors],
-        "__typename": str,
-    },
+    {"born": str | None, "name": str | None, "_additional": _api_.Additional[_Author_Vectors], "__typename": str},
 )
-
-_Book_TextEnds: typing.TypeAlias = typing.Literal["title"]
-_Book_IntEnds: typing.TypeAlias = typing.Literal["len(title)"]
-_Book_NullEnds: typing.TypeAlias = typing.Literal["title"]
-_Book_Vectors = _TypedDict_("_Book_Vectors", {"cover": list[float], "plot": list[float]})
 
 _Note_TextEnds: typing.TypeAlias = typing.Literal["text"]
 _Note_IntEnds: typing.TypeAlias = typing.Literal["len(text)"]
 _Note_NullEnds: typing.TypeAlias = typing.Literal["text"]
 _Note_Vectors = _TypedDict_("_Note_Vectors", {})
 
-ArticleProperty: typing.TypeAlias = typing.Literal["publishedAt", "section", "slug", "tags", "title", "wordCount"]
-_Article_Names: typing.TypeAlias = typing.Literal[
-    "details", "hasAuthors", "publishedAt", "section", "slug", "tags", "title", "wordCount",
+_Shelf_TextEnds: typing.TypeAlias = typing.Literal["place"]
+_Shelf_IntEnds: typing.TypeAlias = typing.Literal["len(place)"]
+_Shelf_NumberEnds: typing.TypeAlias = typing.Literal["meters"]
+_Shelf_NullEnds: typing.TypeAlias = typing.Literal["meters", "place"]
+_Shelf_Vectors = _TypedDict_("_Shelf_Vectors", {})
+
+ArticleProperty: typing.TypeAlias = typing.Literal[
+    "counts", "cover", "dates", "flags", "inPrint", "isbn", "key", "keys", "published", "rating", "ratings", "subtitle",
+    "tags", "title", "wordCount",
 ]
-_Article_Texts: typing.TypeAlias = typing.Literal["section", "slug", "tags", "title"]
+_Article_Names: typing.TypeAlias = typing.Literal[
+    "counts", "cover", "dates", "details", "editions", "flags", "hasAuthors", "inPrint", "isbn", "key", "keys", "phone",
+    "place", "published", "rating", "ratings", "related", "subtitle", "tags", "title", "wordCount",
+]
+_Article_Texts: typing.TypeAlias = typing.Literal["isbn", "subtitle", "tags", "title"]
 _Article_Keywords: typing.TypeAlias = typing.Literal[
-    "section", "slug", "tags", "title", "section^2", "section^3", "section^4", "section^5", "section^10", "slug^2",
-    "slug^3", "slug^4", "slug^5", "slug^10", "tags^2", "tags^3", "tags^4", "tags^5", "tags^10", "title^2", "title^3",
+    "isbn", "subtitle", "tags", "title", "isbn^2", "isbn^3", "isbn^4", "isbn^5", "isbn^10", "subtitle^2", "subtitle^3",
+    "subtitle^4", "subtitle^5", "subtitle^10", "tags^2", "tags^3", "tags^4", "tags^5", "tags^10", "title^2", "title^3",
     "title^4", "title^5", "title^10",
 ]
-ArticleNearImage: typing.TypeAlias = _api_.NearImage[typing.Never]
-ArticleNearObject: typing.TypeAlias = _api_.NearObject[typing.Never]
-ArticleNearText: typing.TypeAlias = _api_.NearText[typing.Never]
-ArticleNearVector: typing.TypeAlias = _api_.NearVector[typing.Never]
-_Article_Steps: typing.TypeAlias = typing.Literal["hasAuthors", "Author"]
-_Article_NullPaths: typing.TypeAlias = _Article_NullEnds | _Author_NullEnds | _Article_Steps
+ArticleNearImage: typing.TypeAlias = _api_.NearImage[typing.Literal["body", "title"]]
+ArticleNearObject: typing.TypeAlias = _api_.NearObject[typing.Literal["body", "title"]]
+ArticleNearText: typing.TypeAlias = _api_.NearText[typing.Literal["body", "title"]]
+ArticleNearVector: typing.TypeAlias = _api_.NearVector[typing.Literal["body", "title"]]
+_Article_Steps: typing.TypeAlias = typing.Literal["hasAuthors", "Author", "related", "Shelf"]
+_Article_NullPaths: typing.TypeAlias = _Article_NullEnds | _Author_NullEnds | _Shelf_NullEnds | _Article_Steps
 _Article_TextPaths: typing.TypeAlias = (
-    _Article_TextEnds | _Author_TextEnds | typing.Literal["id", "_id", "_creationTimeUnix", "_lastUpdateTimeUnix"]
-    | _Article_Steps
+    _Article_TextEnds | _Author_TextEnds | _Shelf_TextEnds
+    | typing.Literal["id", "_id", "_creationTimeUnix", "_lastUpdateTimeUnix"] | _Article_Steps
 )
-_Article_IntPaths: typing.TypeAlias = _Article_IntEnds | _Author_IntEnds | _Article_Steps
+_Article_IntPaths: typing.TypeAlias = _Article_IntEnds | _Author_IntEnds | _Shelf_IntEnds | _Article_Steps
+_Article_NumberPaths: typing.TypeAlias = _Article_NumberEnds | _Shelf_NumberEnds | _Article_Steps
 _Article_DatePaths: typing.TypeAlias = (
     _Article_DateEnds | _Author_DateEnds | typing.Literal["_creationTimeUnix", "_lastUpdateTimeUnix"] | _Article_Steps
 )
-_Article_GeoPaths: typing.TypeAlias = _Author_GeoEnds | _Article_Steps
+_Article_BooleanPaths: typing.TypeAlias = _Article_BooleanEnds | _Article_Steps
+_Article_GeoPaths: typing.TypeAlias = _Article_GeoEnds | _Article_Steps
 class ArticleSort(_api_.Sort[_Article_Names]): ...
 class _Article_TextListFilter(_api_.TextListFilter[_Article_TextPaths]): ...
 class _Article_IntListFilter(_api_.IntListFilter[_Article_IntPaths]): ...
+class _Article_NumberListFilter(_api_.NumberListFilter[_Article_NumberPaths]): ...
 class _Article_DateListFilter(_api_.DateListFilter[_Article_DatePaths]): ...
+class _Article_BooleanListFilter(_api_.BooleanListFilter[_Article_BooleanPaths]): ...
 class _Article_NullFilter(_api_.NullFilter[_Article_NullPaths]): ...
 _Article_Comparison: typing.TypeAlias = (
     _api_.TextFilter[_Article_TextPaths] | _api_.StringFilter[_Article_TextPaths] | _Article_TextListFilter
-    | _api_.IntFilter[_Article_IntPaths] | _Article_IntListFilter | _api_.DateFilter[_Article_DatePaths]
-    | _Article_DateListFilter | _api_.GeoFilter[_Article_GeoPaths] | _Article_NullFilter
+    | _api_.IntFilter[_Article_IntPaths] | _Article_IntListFilter | _api_.NumberFilter[_Article_NumberPaths]
+    | _Article_NumberListFilter | _api_.DateFilter[_Article_DatePaths] | _Article_DateListFilter
+    | _api_.BooleanFilter[_Article_BooleanPaths] | _Article_BooleanListFilter | _api_.GeoFilter[_Article_GeoPaths]
+    | _Article_NullFilter
 )
 
 AuthorProperty: typing.TypeAlias = typing.Literal["born", "name"]
-_Author_Names: typing.TypeAlias = typing.Literal["born", "livesAt", "name"]
+_Author_Names: typing.TypeAlias = typing.Literal["born", "name"]
 _Author_Texts: typing.TypeAlias = typing.Literal["name"]
 _Author_Keywords: typing.TypeAlias = typing.Literal["name", "name^2", "name^3", "name^4", "name^5", "name^10"]
 AuthorNearImage: typing.TypeAlias = _api_.NearImage[typing.Never]
@@ -387,7 +343,6 @@ _Author_TextPaths: typing.TypeAlias = (
 )
 _Author_IntPaths: typing.TypeAlias = _Author_IntEnds
 _Author_DatePaths: typing.TypeAlias = _Author_DateEnds | typing.Literal["_creationTimeUnix", "_lastUpdateTimeUnix"]
-_Author_GeoPaths: typing.TypeAlias = _Author_GeoEnds
 class AuthorSort(_api_.Sort[_Author_Names]): ...
 class _Author_TextListFilter(_api_.TextListFilter[_Author_TextPaths]): ...
 class _Author_IntListFilter(_api_.IntListFilter[_Author_IntPaths]): ...
@@ -396,33 +351,7 @@ class _Author_NullFilter(_api_.NullFilter[_Author_NullPaths]): ...
 _Author_Comparison: typing.TypeAlias = (
     _api_.TextFilter[_Author_TextPaths] | _api_.StringFilter[_Author_TextPaths] | _Author_TextListFilter
     | _api_.IntFilter[_Author_IntPaths] | _Author_IntListFilter | _api_.DateFilter[_Author_DatePaths]
-    | _Author_DateListFilter | _api_.GeoFilter[_Author_GeoPaths] | _Author_NullFilter
-)
-
-BookProperty: typing.TypeAlias = typing.Literal["title"]
-_Book_Names: typing.TypeAlias = typing.Literal["title"]
-_Book_Texts: typing.TypeAlias = typing.Literal["title"]
-_Book_Keywords: typing.TypeAlias = typing.Literal["title", "title^2", "title^3", "title^4", "title^5", "title^10"]
-BookNearImage: typing.TypeAlias = _api_.NearImage[typing.Literal["cover", "plot"]]
-BookNearObject: typing.TypeAlias = _api_.NearObject[typing.Literal["cover", "plot"]]
-BookNearText: typing.TypeAlias = _api_.NearText[typing.Literal["cover", "plot"]]
-BookNearVector: typing.TypeAlias = _api_.NearVector[typing.Literal["cover", "plot"]]
-_Book_Steps: typing.TypeAlias = typing.Never
-_Book_NullPaths: typing.TypeAlias = _Book_NullEnds
-_Book_TextPaths: typing.TypeAlias = (
-    _Book_TextEnds | typing.Literal["id", "_id", "_creationTimeUnix", "_lastUpdateTimeUnix"]
-)
-_Book_IntPaths: typing.TypeAlias = _Book_IntEnds
-_Book_DatePaths: typing.TypeAlias = typing.Literal["_creationTimeUnix", "_lastUpdateTimeUnix"]
-class BookSort(_api_.Sort[_Book_Names]): ...
-class _Book_TextListFilter(_api_.TextListFilter[_Book_TextPaths]): ...
-class _Book_IntListFilter(_api_.IntListFilter[_Book_IntPaths]): ...
-class _Book_DateListFilter(_api_.DateListFilter[_Book_DatePaths]): ...
-class _Book_NullFilter(_api_.NullFilter[_Book_NullPaths]): ...
-_Book_Comparison: typing.TypeAlias = (
-    _api_.TextFilter[_Book_TextPaths] | _api_.StringFilter[_Book_TextPaths] | _Book_TextListFilter
-    | _api_.IntFilter[_Book_IntPaths] | _Book_IntListFilter | _api_.DateFilter[_Book_DatePaths] | _Book_DateListFilter
-    | _Book_NullFilter
+    | _Author_DateListFilter | _Author_NullFilter
 )
 
 NoteProperty: typing.TypeAlias = typing.Literal["text"]
@@ -451,6 +380,34 @@ _Note_Comparison: typing.TypeAlias = (
     | _Note_NullFilter
 )
 
+ShelfProperty: typing.TypeAlias = typing.Literal["meters", "place"]
+_Shelf_Names: typing.TypeAlias = typing.Literal["meters", "place"]
+_Shelf_Texts: typing.TypeAlias = typing.Literal["place"]
+_Shelf_Keywords: typing.TypeAlias = typing.Literal["place", "place^2", "place^3", "place^4", "place^5", "place^10"]
+ShelfNearImage: typing.TypeAlias = _api_.NearImage[typing.Never]
+ShelfNearObject: typing.TypeAlias = _api_.NearObject[typing.Never]
+ShelfNearText: typing.TypeAlias = _api_.NearText[typing.Never]
+ShelfNearVector: typing.TypeAlias = _api_.NearVector[typing.Never]
+_Shelf_Steps: typing.TypeAlias = typing.Never
+_Shelf_NullPaths: typing.TypeAlias = _Shelf_NullEnds
+_Shelf_TextPaths: typing.TypeAlias = (
+    _Shelf_TextEnds | typing.Literal["id", "_id", "_creationTimeUnix", "_lastUpdateTimeUnix"]
+)
+_Shelf_IntPaths: typing.TypeAlias = _Shelf_IntEnds
+_Shelf_NumberPaths: typing.TypeAlias = _Shelf_NumberEnds
+_Shelf_DatePaths: typing.TypeAlias = typing.Literal["_creationTimeUnix", "_lastUpdateTimeUnix"]
+class ShelfSort(_api_.Sort[_Shelf_Names]): ...
+class _Shelf_TextListFilter(_api_.TextListFilter[_Shelf_TextPaths]): ...
+class _Shelf_IntListFilter(_api_.IntListFilter[_Shelf_IntPaths]): ...
+class _Shelf_NumberListFilter(_api_.NumberListFilter[_Shelf_NumberPaths]): ...
+class _Shelf_DateListFilter(_api_.DateListFilter[_Shelf_DatePaths]): ...
+class _Shelf_NullFilter(_api_.NullFilter[_Shelf_NullPaths]): ...
+_Shelf_Comparison: typing.TypeAlias = (
+    _api_.TextFilter[_Shelf_TextPaths] | _api_.StringFilter[_Shelf_TextPaths] | _Shelf_TextListFilter
+    | _api_.IntFilter[_Shelf_IntPaths] | _Shelf_IntListFilter | _api_.NumberFilter[_Shelf_NumberPaths]
+    | _Shelf_NumberListFilter | _api_.DateFilter[_Shelf_DatePaths] | _Shelf_DateListFilter | _Shelf_NullFilter
+)
+
 if checker.MYPY:
     if not checker.TYPE_CHECKING_WITH_PYREFLY:
         class _Article_Operands(_api_.Combined[_Article_Comparison]): ...
@@ -459,17 +416,18 @@ if checker.MYPY:
         class _Author_Operands(_api_.Combined[_Author_Comparison]): ...
         class _Author_Filter(dicts.Unfit): ...
 
-        class _Book_Operands(_api_.Combined[_Book_Comparison]): ...
-        class _Book_Filter(dicts.Unfit): ...
-
         class _Note_Operands(_api_.Combined[_Note_Comparison]): ...
         class _Note_Filter(dicts.Unfit): ...
+
+        class _Shelf_Operands(_api_.Combined[_Shelf_Comparison]): ...
+        class _Shelf_Filter(dicts.Unfit): ...
 
 else:
     class _Article_Operands(_api_.Operands):
         operands: _Sequence_[ArticleWhere | dicts.Untyped]
     _Article_Paths: typing.TypeAlias = (
-        _Article_NullPaths | _Article_TextPaths | _Article_IntPaths | _Article_DatePaths | _Article_GeoPaths
+        _Article_NullPaths | _Article_TextPaths | _Article_IntPaths | _Article_NumberPaths | _Article_DatePaths
+        | _Article_BooleanPaths | _Article_GeoPaths
     )
     class _Article_AnyFilter(_api_.AnyFilter, total=False):
         path: list[_Article_Paths]
@@ -478,21 +436,11 @@ else:
 
     class _Author_Operands(_api_.Operands):
         operands: _Sequence_[AuthorWhere | dicts.Untyped]
-    _Author_Paths: typing.TypeAlias = (
-        _Author_NullPaths | _Author_TextPaths | _Author_IntPaths | _Author_DatePaths | _Author_GeoPaths
-    )
+    _Author_Paths: typing.TypeAlias = _Author_NullPaths | _Author_TextPaths | _Author_IntPaths | _Author_DatePaths
     class _Author_AnyFilter(_api_.AnyFilter, total=False):
         path: list[_Author_Paths]
         operands: list[_Author_AnyFilter]
     class _Author_Filter(_Author_AnyFilter, dicts.Unfit): ...
-
-    class _Book_Operands(_api_.Operands):
-        operands: _Sequence_[BookWhere | dicts.Untyped]
-    _Book_Paths: typing.TypeAlias = _Book_NullPaths | _Book_TextPaths | _Book_IntPaths | _Book_DatePaths
-    class _Book_AnyFilter(_api_.AnyFilter, total=False):
-        path: list[_Book_Paths]
-        operands: list[_Book_AnyFilter]
-    class _Book_Filter(_Book_AnyFilter, dicts.Unfit): ...
 
     class _Note_Operands(_api_.Operands):
         operands: _Sequence_[NoteWhere | dicts.Untyped]
@@ -502,14 +450,46 @@ else:
         operands: list[_Note_AnyFilter]
     class _Note_Filter(_Note_AnyFilter, dicts.Unfit): ...
 
+    class _Shelf_Operands(_api_.Operands):
+        operands: _Sequence_[ShelfWhere | dicts.Untyped]
+    _Shelf_Paths: typing.TypeAlias = (
+        _Shelf_NullPaths | _Shelf_TextPaths | _Shelf_IntPaths | _Shelf_NumberPaths | _Shelf_DatePaths
+    )
+    class _Shelf_AnyFilter(_api_.AnyFilter, total=False):
+        path: list[_Shelf_Paths]
+        operands: list[_Shelf_AnyFilter]
+    class _Shelf_Filter(_Shelf_AnyFilter, dicts.Unfit): ...
+
+_AnyWhere: typing.TypeAlias = (
+    _api_.TextFilter[str] | _api_.StringFilter[str] | _api_.TextListFilter[str] | _api_.IntFilter[str]
+    | _api_.IntListFilter[str] | _api_.NumberFilter[str] | _api_.NumberListFilter[str] | _api_.DateFilter[str]
+    | _api_.DateListFilter[str] | _api_.BooleanFilter[str] | _api_.BooleanListFilter[str] | _api_.GeoFilter[str]
+    | _api_.NullFilter[str] | dicts.AnyOperands | dicts.ComputedFilter
+)
+class _LenientArguments(_api_.Arguments[str], typing.Generic[_Vector]):
+    vector_name: _Vector
+
 ArticleData = _TypedDict_(
     "ArticleData",
     {
+        "counts": _Sequence_[int] | None,
+        "cover": str | None,
+        "dates": _SequenceNotStr_[str | datetime.date] | None,
         "details": _ArticleDetails_Data | None,
+        "editions": _Sequence_[_ArticleEditions_Data] | None,
+        "flags": _Sequence_[bool] | None,
         "hasAuthors": _Sequence_[dicts.Beacon | dict[str, str]] | None,
-        "publishedAt": str | datetime.date | None,
-        "section": str | None,
-        "slug": str | None,
+        "inPrint": bool | None,
+        "isbn": str | None,
+        "key": _UUID_ | None,
+        "keys": _SequenceNotStr_[_UUID_] | None,
+        "phone": dicts.PhoneInput | dicts.PhoneNumber | wv.PhoneNumber | None,
+        "place": dicts.GeoCoordinates | wv.GeoCoordinates | None,
+        "published": str | datetime.date | None,
+        "rating": float | None,
+        "ratings": _Sequence_[float] | None,
+        "related": _Sequence_[dicts.Beacon | dict[str, str]] | None,
+        "subtitle": str | None,
         "tags": _SequenceNotStr_[str] | None,
         "title": str | None,
         "wordCount": int | None,
@@ -519,11 +499,24 @@ ArticleData = _TypedDict_(
 _Article_Input = _TypedDict_(
     "_Article_Input",
     {
+        "counts": _ReadOnly_[_Sequence_[int] | None],
+        "cover": _ReadOnly_[str | None],
+        "dates": _ReadOnly_[_SequenceNotStr_[str | datetime.date] | None],
         "details": _ReadOnly_[_ArticleDetails_Input | None],
+        "editions": _ReadOnly_[_Sequence_[_ArticleEditions_Input] | None],
+        "flags": _ReadOnly_[_Sequence_[bool] | None],
         "hasAuthors": _ReadOnly_[_Sequence_[dicts.Beacon | dict[str, str]] | None],
-        "publishedAt": _ReadOnly_[str | datetime.date | None],
-        "section": _ReadOnly_[str | None],
-        "slug": _ReadOnly_[str | None],
+        "inPrint": _ReadOnly_[bool | None],
+        "isbn": _ReadOnly_[str | None],
+        "key": _ReadOnly_[_UUID_ | None],
+        "keys": _ReadOnly_[_SequenceNotStr_[_UUID_] | None],
+        "phone": _ReadOnly_[dicts.PhoneInput | dicts.PhoneNumber | wv.PhoneNumber | None],
+        "place": _ReadOnly_[dicts.GeoCoordinates | wv.GeoCoordinates | None],
+        "published": _ReadOnly_[str | datetime.date | None],
+        "rating": _ReadOnly_[float | None],
+        "ratings": _ReadOnly_[_Sequence_[float] | None],
+        "related": _ReadOnly_[_Sequence_[dicts.Beacon | dict[str, str]] | None],
+        "subtitle": _ReadOnly_[str | None],
         "tags": _ReadOnly_[_SequenceNotStr_[str] | None],
         "title": _ReadOnly_[str | None],
         "wordCount": _ReadOnly_[int | None],
@@ -533,11 +526,24 @@ _Article_Input = _TypedDict_(
 ArticleRow = _TypedDict_(
     "ArticleRow",
     {
+        "counts": list[int] | None,
+        "cover": str | None,
+        "dates": list[str] | None,
         "details": _ArticleDetails_Row | None,
+        "editions": list[_ArticleEditions_Row] | None,
+        "flags": list[bool] | None,
         "hasAuthors": list[_Author_Linked] | None,
-        "publishedAt": str | None,
-        "section": str | None,
-        "slug": str | None,
+        "inPrint": bool | None,
+        "isbn": str | None,
+        "key": str | None,
+        "keys": list[str] | None,
+        "phone": dicts.PhoneNumber | None,
+        "place": dicts.GeoCoordinates | None,
+        "published": str | None,
+        "rating": float | None,
+        "ratings": list[float] | None,
+        "related": list[dict[str, typing.Any]] | None,
+        "subtitle": str | None,
         "tags": list[str] | None,
         "title": str | None,
         "wordCount": int | None,
@@ -548,11 +554,24 @@ ArticleRow = _TypedDict_(
 _Article_Stored = _TypedDict_(
     "_Article_Stored",
     {
+        "counts": list[int],
+        "cover": str,
+        "dates": list[str],
         "details": _ArticleDetails_Stored,
+        "editions": list[_ArticleEditions_Stored],
+        "flags": list[bool],
         "hasAuthors": list[dicts.Beacon],
-        "publishedAt": str,
-        "section": str,
-        "slug": str,
+        "inPrint": bool,
+        "isbn": str,
+        "key": str,
+        "keys": list[str],
+        "phone": dicts.PhoneNumber,
+        "place": dicts.GeoCoordinates,
+        "published": str,
+        "rating": float,
+        "ratings": list[float],
+        "related": list[dicts.Beacon],
+        "subtitle": str,
         "tags": list[str],
         "title": str,
         "wordCount": int,
@@ -561,11 +580,24 @@ _Article_Stored = _TypedDict_(
 _Article_Metrics = _TypedDict_(
     "_Article_Metrics",
     {
+        "counts": _api_.NumberMetrics,
+        "cover": dicts.Metrics,
+        "dates": _api_.DateMetrics,
         "details": dicts.Metrics,
+        "editions": dicts.Metrics,
+        "flags": _api_.BooleanMetrics,
         "hasAuthors": _api_.ReferenceMetrics,
-        "publishedAt": _api_.DateMetrics,
-        "section": _api_.TextMetrics,
-        "slug": _api_.TextMetrics,
+        "inPrint": _api_.BooleanMetrics,
+        "isbn": _api_.TextMetrics,
+        "key": dicts.Metrics,
+        "keys": dicts.Metrics,
+        "phone": dicts.Metrics,
+        "place": dicts.Metrics,
+        "published": _api_.DateMetrics,
+        "rating": _api_.NumberMetrics,
+        "ratings": _api_.NumberMetrics,
+        "related": _api_.ReferenceMetrics,
+        "subtitle": _api_.TextMetrics,
         "tags": _api_.TextMetrics,
         "title": _api_.TextMetrics,
         "wordCount": _api_.NumberMetrics,
@@ -574,54 +606,18 @@ _Article_Metrics = _TypedDict_(
     },
 )
 
-AuthorData = _TypedDict_(
-    "AuthorData",
-    {
-        "born": str | datetime.date | None,
-        "livesAt": dicts.GeoCoordinates | wv.GeoCoordinates | None,
-        "name": str | None,
-    },
-    total=False,
-)
+AuthorData = _TypedDict_("AuthorData", {"born": str | datetime.date | None, "name": str | None}, total=False)
 _Author_Input = _TypedDict_(
-    "_Author_Input",
-    {
-        "born": _ReadOnly_[str | datetime.date | None],
-        "livesAt": _ReadOnly_[dicts.GeoCoordinates | wv.GeoCoordinates | None],
-        "name": _ReadOnly_[str | None],
-    },
-    total=False,
+    "_Author_Input", {"born": _ReadOnly_[str | datetime.date | None], "name": _ReadOnly_[str | None]}, total=False,
 )
 AuthorRow = _TypedDict_(
     "AuthorRow",
-    {
-        "born": str | None,
-        "livesAt": dicts.GeoCoordinates | None,
-        "name": str | None,
-        "_additional": _api_.Additional[_Author_Vectors],
-        "__typename": str,
-    },
+    {"born": str | None, "name": str | None, "_additional": _api_.Additional[_Author_Vectors], "__typename": str},
 )
-_Author_Stored = _TypedDict_("_Author_Stored", {"born": str, "livesAt": dicts.GeoCoordinates, "name": str})
+_Author_Stored = _TypedDict_("_Author_Stored", {"born": str, "name": str})
 _Author_Metrics = _TypedDict_(
     "_Author_Metrics",
-    {
-        "born": _api_.DateMetrics,
-        "livesAt": dicts.Metrics,
-        "name": _api_.TextMetrics,
-        "meta": dicts.Count,
-        "groupedBy": _api_.GroupedBy,
-    },
-)
-
-BookData = _TypedDict_("BookData", {"title": str | None}, total=False)
-_Book_Input = _TypedDict_("_Book_Input", {"title": _ReadOnly_[str | None]}, total=False)
-BookRow = _TypedDict_(
-    "BookRow", {"title": str | None, "_additional": _api_.Additional[_Book_Vectors], "__typename": str},
-)
-_Book_Stored = _TypedDict_("_Book_Stored", {"title": str})
-_Book_Metrics = _TypedDict_(
-    "_Book_Metrics", {"title": _api_.TextMetrics, "meta": dicts.Count, "groupedBy": _api_.GroupedBy},
+    {"born": _api_.DateMetrics, "name": _api_.TextMetrics, "meta": dicts.Count, "groupedBy": _api_.GroupedBy},
 )
 
 NoteData = _TypedDict_("NoteData", {"text": str | None}, total=False)
@@ -634,16 +630,37 @@ _Note_Metrics = _TypedDict_(
     "_Note_Metrics", {"text": _api_.TextMetrics, "meta": dicts.Count, "groupedBy": _api_.GroupedBy},
 )
 
+ShelfData = _TypedDict_("ShelfData", {"meters": float | None, "place": str | None}, total=False)
+_Shelf_Input = _TypedDict_(
+    "_Shelf_Input", {"meters": _ReadOnly_[float | None], "place": _ReadOnly_[str | None]}, total=False,
+)
+ShelfRow = _TypedDict_(
+    "ShelfRow",
+    {"meters": float | None, "place": str | None, "_additional": _api_.Additional[_Shelf_Vectors], "__typename": str},
+)
+_Shelf_Stored = _TypedDict_("_Shelf_Stored", {"meters": float, "place": str})
+_Shelf_Metrics = _TypedDict_(
+    "_Shelf_Metrics",
+    {"meters": _api_.NumberMetrics, "place": _api_.TextMetrics, "meta": dicts.Count, "groupedBy": _api_.GroupedBy},
+)
+
 ArticleWhere: typing.TypeAlias = _Article_Comparison | _Article_Operands | dicts.ComputedFilter
-class _Article_BoostCondition(dicts.BoostCondition[ArticleWhere, _Article_Names]): ...
-class _Article_Boost(dicts.Boost[_Article_BoostCondition]): ...
 class _Article_Checks(
     checks.Checks[
-        checks.StrictNames[
+        checks.LenientNames[
             ArticleWhere, _Article_Filter, _Article_Names, ArticleSort, _Article_Texts, _Article_Keywords,
-            _Article_Boost,
         ],
-        _api_.Arguments[typing.Never],
+        _api_.Arguments[typing.Literal["body", "title"]],
+    ],
+    typing.Protocol,
+): ...
+class _Article_ClassChecks(
+    checks.Checks[
+        checks.LenientClassNames[
+            _AnyWhere, _Article_Filter, dicts.ByChecker[_Article_Names, str], ArticleSort, _Article_Texts,
+            _Article_Keywords,
+        ],
+        _LenientArguments[typing.Literal["body", "title"]],
     ],
     typing.Protocol,
 ): ...
@@ -660,14 +677,20 @@ AsyncArticleAggregate: typing.TypeAlias = queries.AsyncAggregateByName[
 _Article_Object: typing.TypeAlias = dicts.Stored[_Article_Stored, _Article_Vectors]
 
 AuthorWhere: typing.TypeAlias = _Author_Comparison | _Author_Operands | dicts.ComputedFilter
-class _Author_BoostCondition(dicts.BoostCondition[AuthorWhere, _Author_Names]): ...
-class _Author_Boost(dicts.Boost[_Author_BoostCondition]): ...
 class _Author_Checks(
     checks.Checks[
-        checks.StrictNames[
-            AuthorWhere, _Author_Filter, _Author_Names, AuthorSort, _Author_Texts, _Author_Keywords, _Author_Boost,
-        ],
+        checks.LenientNames[AuthorWhere, _Author_Filter, _Author_Names, AuthorSort, _Author_Texts, _Author_Keywords],
         _api_.Arguments[typing.Never],
+    ],
+    typing.Protocol,
+): ...
+class _Author_ClassChecks(
+    checks.Checks[
+        checks.LenientClassNames[
+            dicts.ByChecker[AuthorWhere | dicts.AnyOperands, _AnyWhere], _Author_Filter,
+            dicts.ByChecker[_Author_Names, str], AuthorSort, _Author_Texts, _Author_Keywords,
+        ],
+        _LenientArguments[typing.Never],
     ],
     typing.Protocol,
 ): ...
@@ -683,33 +706,21 @@ AsyncAuthorAggregate: typing.TypeAlias = queries.AsyncAggregateByName[
 ]
 _Author_Object: typing.TypeAlias = dicts.Stored[_Author_Stored, _Author_Vectors]
 
-BookWhere: typing.TypeAlias = _Book_Comparison | _Book_Operands | dicts.ComputedFilter
-class _Book_BoostCondition(dicts.BoostCondition[BookWhere, _Book_Names]): ...
-class _Book_Boost(dicts.Boost[_Book_BoostCondition]): ...
-class _Book_Checks(
+NoteWhere: typing.TypeAlias = _Note_Comparison | _Note_Operands | dicts.ComputedFilter
+class _Note_Checks(
     checks.Checks[
-        checks.StrictNames[BookWhere, _Book_Filter, _Book_Names, BookSort, _Book_Texts, _Book_Keywords, _Book_Boost],
-        _api_.Arguments[typing.Literal["cover", "plot"]],
+        checks.LenientNames[NoteWhere, _Note_Filter, _Note_Names, NoteSort, _Note_Texts, _Note_Keywords],
+        _api_.Arguments[typing.Never],
     ],
     typing.Protocol,
 ): ...
-BookGet: typing.TypeAlias = queries.GetByName[_AnyState, typing.Literal["Book"], BookRow, _Book_Checks]
-AsyncBookGet: typing.TypeAlias = queries.AsyncGetByName[_AnyState, typing.Literal["Book"], BookRow, _Book_Checks]
-BookAggregate: typing.TypeAlias = queries.AggregateByName[
-    _AnyState, typing.Literal["Book"], _Book_Metrics, _Book_Checks,
-]
-AsyncBookAggregate: typing.TypeAlias = queries.AsyncAggregateByName[
-    _AnyState, typing.Literal["Book"], _Book_Metrics, _Book_Checks,
-]
-_Book_Object: typing.TypeAlias = dicts.Stored[_Book_Stored, _Book_Vectors]
-
-NoteWhere: typing.TypeAlias = _Note_Comparison | _Note_Operands | dicts.ComputedFilter
-class _Note_BoostCondition(dicts.BoostCondition[NoteWhere, _Note_Names]): ...
-class _Note_Boost(dicts.Boost[_Note_BoostCondition]): ...
-class _Note_Checks(
+class _Note_ClassChecks(
     checks.Checks[
-        checks.StrictNames[NoteWhere, _Note_Filter, _Note_Names, NoteSort, _Note_Texts, _Note_Keywords, _Note_Boost],
-        _api_.Arguments[typing.Never],
+        checks.LenientClassNames[
+            dicts.ByChecker[NoteWhere | dicts.AnyOperands, _AnyWhere], _Note_Filter, dicts.ByChecker[_Note_Names, str],
+            NoteSort, _Note_Texts, _Note_Keywords,
+        ],
+        _LenientArguments[typing.Never],
     ],
     typing.Protocol,
 ): ...
@@ -723,48 +734,94 @@ AsyncNoteAggregate: typing.TypeAlias = queries.AsyncAggregateByName[
 ]
 _Note_Object: typing.TypeAlias = dicts.Stored[_Note_Stored, _Note_Vectors]
 
-_KnownName: typing.TypeAlias = typing.Literal["Article", "Author", "Book", "Note"]
+ShelfWhere: typing.TypeAlias = _Shelf_Comparison | _Shelf_Operands | dicts.ComputedFilter
+class _Shelf_Checks(
+    checks.Checks[
+        checks.LenientNames[ShelfWhere, _Shelf_Filter, _Shelf_Names, ShelfSort, _Shelf_Texts, _Shelf_Keywords],
+        _api_.Arguments[typing.Never],
+    ],
+    typing.Protocol,
+): ...
+class _Shelf_ClassChecks(
+    checks.Checks[
+        checks.LenientClassNames[
+            dicts.ByChecker[ShelfWhere | dicts.AnyOperands, _AnyWhere], _Shelf_Filter,
+            dicts.ByChecker[_Shelf_Names, str], ShelfSort, _Shelf_Texts, _Shelf_Keywords,
+        ],
+        _LenientArguments[typing.Never],
+    ],
+    typing.Protocol,
+): ...
+ShelfGet: typing.TypeAlias = queries.GetByName[_AnyState, typing.Literal["Shelf"], ShelfRow, _Shelf_Checks]
+AsyncShelfGet: typing.TypeAlias = queries.AsyncGetByName[_AnyState, typing.Literal["Shelf"], ShelfRow, _Shelf_Checks]
+ShelfAggregate: typing.TypeAlias = queries.AggregateByName[
+    _AnyState, typing.Literal["Shelf"], _Shelf_Metrics, _Shelf_Checks,
+]
+AsyncShelfAggregate: typing.TypeAlias = queries.AsyncAggregateByName[
+    _AnyState, typing.Literal["Shelf"], _Shelf_Metrics, _Shelf_Checks,
+]
+_Shelf_Object: typing.TypeAlias = dicts.Stored[_Shelf_Stored, _Shelf_Vectors]
+
+_KnownName: typing.TypeAlias = typing.Literal["Article", "Author", "Note", "Shelf"]
 _KnownClass: typing.TypeAlias = _KnownName | type[wv.Model]
 _MultiTenantName: typing.TypeAlias = typing.Literal["Note"]
-_NameWithoutTenants: typing.TypeAlias = typing.Literal["Article", "Author", "Book"]
-_ReferenceName: typing.TypeAlias = typing.Literal["hasAuthors"]
-_KnownVector: typing.TypeAlias = typing.Literal["", "cover", "plot"]
+_NameWithoutTenants: typing.TypeAlias = typing.Literal["Article", "Author", "Shelf"]
+_ReferenceName: typing.TypeAlias = typing.Literal["hasAuthors", "related"]
+_KnownVector: typing.TypeAlias = typing.Literal["", "body", "title"]
 _KnownSelection: typing.TypeAlias = _Sequence_[
-    typing.Literal["publishedAt", "section", "slug", "tags", "title", "wordCount", "born", "name", "text"] | _LinkTo_
+    typing.Literal[
+        "counts", "cover", "dates", "flags", "inPrint", "isbn", "key", "keys", "published", "rating", "ratings",
+        "subtitle", "tags", "title", "wordCount", "born", "name", "text", "meters", "place",
+    ]
+    | _LinkTo_
 ]
 ClassDefinition: typing.TypeAlias = dicts.ClassDefinition[_KnownName]
 PropertyDefinition: typing.TypeAlias = dicts.PropertyDefinition[_KnownName]
 SchemaDefinition: typing.TypeAlias = dicts.SchemaDefinition[_KnownName]
 verify: wv.Verifier
+_ArticleDetailsPrinter_Known = _TypedDict_("_ArticleDetailsPrinter_Known", {"city": str | None}, total=False)
 _ArticleDetails_Known = _TypedDict_(
-    "_ArticleDetails_Known", {"isbn": str | None, "price": dicts.Number | None}, total=False,
+    "_ArticleDetails_Known", {"pages": int | None, "printer": _ArticleDetailsPrinter_Known | None}, total=False,
 )
+_ArticleEditions_Known = _TypedDict_("_ArticleEditions_Known", {"note": str | None, "year": int | None}, total=False)
 _KnownProperties = _TypedDict_(
     "_KnownProperties",
     {
+        "counts": _ReadOnly_[_Sequence_[int] | None],
+        "cover": _ReadOnly_[str | bytes | None],
+        "dates": _ReadOnly_[_SequenceNotStr_[str | datetime.date] | None],
         "details": _ReadOnly_[_ArticleDetails_Known | None],
+        "editions": _ReadOnly_[_Sequence_[_ArticleEditions_Known] | None],
+        "flags": _ReadOnly_[_Sequence_[bool] | None],
         "hasAuthors": _ReadOnly_[_SequenceNotStr_[dicts.Target] | None],
         "has_authors": _ReadOnly_[_SequenceNotStr_[dicts.Target] | None],
-        "publishedAt": _ReadOnly_[str | datetime.date | None],
-        "published_at": _ReadOnly_[str | datetime.date | None],
-        "section": _ReadOnly_[str | None],
-        "slug": _ReadOnly_[str | None],
+        "inPrint": _ReadOnly_[bool | None],
+        "in_print": _ReadOnly_[bool | None],
+        "isbn": _ReadOnly_[str | None],
+        "key": _ReadOnly_[_UUID_ | None],
+        "keys": _ReadOnly_[_SequenceNotStr_[_UUID_] | None],
+        "phone": _ReadOnly_[dicts.PhoneInput | dicts.PhoneNumber | wv.PhoneNumber | None],
+        "place": _ReadOnly_[dicts.GeoCoordinates | wv.GeoCoordinates | None | str | None],
+        "published": _ReadOnly_[str | datetime.date | None],
+        "rating": _ReadOnly_[dicts.Number | None],
+        "ratings": _ReadOnly_[_Sequence_[dicts.Number] | None],
+        "related": _ReadOnly_[_SequenceNotStr_[dicts.Target] | None],
+        "subtitle": _ReadOnly_[str | None],
         "tags": _ReadOnly_[_SequenceNotStr_[str] | None],
         "title": _ReadOnly_[str | None],
         "wordCount": _ReadOnly_[int | None],
         "word_count": _ReadOnly_[int | None],
         "born": _ReadOnly_[str | datetime.date | None],
-        "livesAt": _ReadOnly_[dicts.GeoCoordinates | wv.GeoCoordinates | None],
-        "lives_at": _ReadOnly_[dicts.GeoCoordinates | wv.GeoCoordinates | None],
         "name": _ReadOnly_[str | None],
         "text": _ReadOnly_[str | None],
+        "meters": _ReadOnly_[dicts.Number | None],
     },
     total=False,
 )
 
 _ClassAndProperties = _TypeVar_(
     "_ClassAndProperties", typing.Literal["Article"] | ArticleProperty, typing.Literal["Author"] | AuthorProperty,
-    typing.Literal["Book"] | BookProperty, typing.Literal["Note"] | NoteProperty, bytes, int,
+    typing.Literal["Note"] | NoteProperty, typing.Literal["Shelf"] | ShelfProperty, bytes, int,
 )
 
 class _Selections(checks.Method, typing.Generic[_State]):
@@ -796,12 +853,12 @@ class _Selections(checks.Method, typing.Generic[_State]):
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
-        self, class_name: typing.Literal["Book"], properties: checker.NameSelection[BookProperty | dicts.Selected],
+        self, class_name: typing.Literal["Note"], properties: checker.NameSelection[NoteProperty | dicts.Selected],
         **options: _Any_,
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
-        self, class_name: typing.Literal["Note"], properties: checker.NameSelection[NoteProperty | dicts.Selected],
+        self, class_name: typing.Literal["Shelf"], properties: checker.NameSelection[ShelfProperty | dicts.Selected],
         **options: _Any_,
     ) -> _NoResult_: ...
     @_overload_
@@ -824,19 +881,20 @@ class _Selections(checks.Method, typing.Generic[_State]):
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
-        self, class_name: typing.Literal["Book"], *properties: *tuple[BookProperty | dicts.Selected], **options: _Any_,
-    ) -> _NoResult_: ...
-    @_overload_
-    def __call__(
-        self, class_name: typing.Literal["Book"], *, properties: BookProperty | dicts.Selected, **options: _Any_,
-    ) -> _NoResult_: ...
-    @_overload_
-    def __call__(
         self, class_name: typing.Literal["Note"], *properties: *tuple[NoteProperty | dicts.Selected], **options: _Any_,
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
         self, class_name: typing.Literal["Note"], *, properties: NoteProperty | dicts.Selected, **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Shelf"], *properties: *tuple[ShelfProperty | dicts.Selected],
+        **options: _Any_,
+    ) -> _NoResult_: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Shelf"], *, properties: ShelfProperty | dicts.Selected, **options: _Any_,
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
@@ -864,7 +922,7 @@ class _Writes(checks.Method):
     @_overload_
     def __call__(
         self, data_object: _Article_Input, class_name: typing.Literal["Article"], uuid: _Any_ = ...,
-        vector: dicts.Vectors[typing.Literal[""]] | None = ..., *args: _Any_, **options: _Any_,
+        vector: dicts.Vectors[typing.Literal["body", "title"]] | None = ..., *args: _Any_, **options: _Any_,
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
@@ -873,12 +931,12 @@ class _Writes(checks.Method):
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
-        self, data_object: _Book_Input, class_name: typing.Literal["Book"], uuid: _Any_ = ...,
-        vector: dicts.Vectors[typing.Literal["cover", "plot"]] | None = ..., *args: _Any_, **options: _Any_,
+        self, data_object: _Note_Input, class_name: typing.Literal["Note"], uuid: _Any_ = ...,
+        vector: dicts.Vectors[typing.Literal[""]] | None = ..., *args: _Any_, **options: _Any_,
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
-        self, data_object: _Note_Input, class_name: typing.Literal["Note"], uuid: _Any_ = ...,
+        self, data_object: _Shelf_Input, class_name: typing.Literal["Shelf"], uuid: _Any_ = ...,
         vector: dicts.Vectors[typing.Literal[""]] | None = ..., *args: _Any_, **options: _Any_,
     ) -> _NoResult_: ...
     @_overload_
@@ -926,11 +984,11 @@ class _Deletes(checks.Method):
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
-        self, class_name: typing.Literal["Book"], where: BookWhere, *args: _Any_, **options: _Any_,
+        self, class_name: typing.Literal["Note"], where: NoteWhere, *args: _Any_, **options: _Any_,
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
-        self, class_name: typing.Literal["Note"], where: NoteWhere, *args: _Any_, **options: _Any_,
+        self, class_name: typing.Literal["Shelf"], where: ShelfWhere, *args: _Any_, **options: _Any_,
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
@@ -964,11 +1022,11 @@ class _Updates(checks.Method):
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
-        self, class_name: typing.Literal["Book"], *args: _Any_, where: BookWhere | None = ..., **options: _Any_,
+        self, class_name: typing.Literal["Note"], *args: _Any_, where: NoteWhere | None = ..., **options: _Any_,
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
-        self, class_name: typing.Literal["Note"], *args: _Any_, where: NoteWhere | None = ..., **options: _Any_,
+        self, class_name: typing.Literal["Shelf"], *args: _Any_, where: ShelfWhere | None = ..., **options: _Any_,
     ) -> _NoResult_: ...
     @_overload_
     def __call__(
@@ -1011,14 +1069,14 @@ class _Gets(checks.Method, typing.Generic[_State]):
     ) -> AuthorGet[queries.Ready]: ...
     @_overload_
     def __call__(
-        self, class_name: typing.Literal["Book"], properties: checker.WrittenNames[BookProperty] = ...,
-        **options: _Any_,
-    ) -> BookGet[queries.Ready]: ...
-    @_overload_
-    def __call__(
         self, class_name: typing.Literal["Note"], properties: checker.WrittenNames[NoteProperty] = ...,
         **options: _Any_,
     ) -> NoteGet[_State]: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Shelf"], properties: checker.WrittenNames[ShelfProperty] = ...,
+        **options: _Any_,
+    ) -> ShelfGet[queries.Ready]: ...
     if checker.MYPY or checker.TYPE_CHECKING_WITH_PYREFLY or "ty" != "ty":
         @_overload_
         def __call__(
@@ -1074,9 +1132,9 @@ class _Aggregates(checks.Method, typing.Generic[_State]):
     @_overload_
     def __call__(self, class_name: typing.Literal["Author"], **options: _Any_) -> AuthorAggregate[queries.Ready]: ...
     @_overload_
-    def __call__(self, class_name: typing.Literal["Book"], **options: _Any_) -> BookAggregate[queries.Ready]: ...
-    @_overload_
     def __call__(self, class_name: typing.Literal["Note"], **options: _Any_) -> NoteAggregate[_State]: ...
+    @_overload_
+    def __call__(self, class_name: typing.Literal["Shelf"], **options: _Any_) -> ShelfAggregate[queries.Ready]: ...
     @_overload_
     def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> tables.AggregateBuilder: ...
     if checker.MYPY or checker.TYPE_CHECKING_WITH_PYREFLY or "ty" != "ty":
@@ -1132,16 +1190,6 @@ class _Objects(checks.Method, typing.Generic[_Pages]):
     @_overload_
     def __call__(
         self, uuid: _UUID_, additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
-        class_name: typing.Literal["Book"] = ..., *args: _Any_, **options: _Any_,
-    ) -> _Book_Object | None: ...
-    @_overload_
-    def __call__(
-        self: _Objects[tables.WithPages], uuid: None = ..., additional_properties: _Any_ = ...,
-        with_vector: _Any_ = ..., class_name: typing.Literal["Book"] = ..., *args: _Any_, **options: _Any_,
-    ) -> dicts.Page[_Book_Object] | None: ...
-    @_overload_
-    def __call__(
-        self, uuid: _UUID_, additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
         class_name: typing.Literal["Note"] = ..., *args: _Any_, **options: _Any_,
     ) -> _Note_Object | None: ...
     @_overload_
@@ -1149,6 +1197,16 @@ class _Objects(checks.Method, typing.Generic[_Pages]):
         self: _Objects[tables.WithPages], uuid: None = ..., additional_properties: _Any_ = ...,
         with_vector: _Any_ = ..., class_name: typing.Literal["Note"] = ..., *args: _Any_, **options: _Any_,
     ) -> dicts.Page[_Note_Object] | None: ...
+    @_overload_
+    def __call__(
+        self, uuid: _UUID_, additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
+        class_name: typing.Literal["Shelf"] = ..., *args: _Any_, **options: _Any_,
+    ) -> _Shelf_Object | None: ...
+    @_overload_
+    def __call__(
+        self: _Objects[tables.WithPages], uuid: None = ..., additional_properties: _Any_ = ...,
+        with_vector: _Any_ = ..., class_name: typing.Literal["Shelf"] = ..., *args: _Any_, **options: _Any_,
+    ) -> dicts.Page[_Shelf_Object] | None: ...
     if checker.MYPY or checker.TYPE_CHECKING_WITH_PYREFLY or "ty" != "ty":
         @_overload_
         def __call__(
@@ -1187,14 +1245,14 @@ class _Iterations(checks.Method):
     ) -> tables.Iterator[_Author_Object]: ...
     @_overload_
     def __call__(
-        self, class_name: typing.Literal["Book"], *, where: BookWhere | None = ...,
-        properties: _Sequence_[_Book_Names] | None = ..., **options: _Any_,
-    ) -> tables.Iterator[_Book_Object]: ...
-    @_overload_
-    def __call__(
         self, class_name: typing.Literal["Note"], *, where: NoteWhere | None = ...,
         properties: _Sequence_[_Note_Names] | None = ..., **options: _Any_,
     ) -> tables.Iterator[_Note_Object]: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Shelf"], *, where: ShelfWhere | None = ...,
+        properties: _Sequence_[_Shelf_Names] | None = ..., **options: _Any_,
+    ) -> tables.Iterator[_Shelf_Object]: ...
     if checker.MYPY or checker.TYPE_CHECKING_WITH_PYREFLY or "ty" != "ty":
         @_overload_
         def __call__(
@@ -1248,8 +1306,8 @@ class _Exports(checks.Method):
     @_overload_
     def __call__(
         self, class_name: typing.Literal["Article"], *, where: ArticleWhere | None = ...,
-        properties: _Sequence_[_Article_Names] | None = ..., vectors: bool | _Sequence_[typing.Never] = ...,
-        **options: _Any_,
+        properties: _Sequence_[_Article_Names] | None = ...,
+        vectors: bool | _Sequence_[typing.Literal["body", "title"]] = ..., **options: _Any_,
     ) -> tables.Export[_Article_Object]: ...
     @_overload_
     def __call__(
@@ -1259,16 +1317,16 @@ class _Exports(checks.Method):
     ) -> tables.Export[_Author_Object]: ...
     @_overload_
     def __call__(
-        self, class_name: typing.Literal["Book"], *, where: BookWhere | None = ...,
-        properties: _Sequence_[_Book_Names] | None = ...,
-        vectors: bool | _Sequence_[typing.Literal["cover", "plot"]] = ..., **options: _Any_,
-    ) -> tables.Export[_Book_Object]: ...
-    @_overload_
-    def __call__(
         self, class_name: typing.Literal["Note"], *, where: NoteWhere | None = ...,
         properties: _Sequence_[_Note_Names] | None = ..., vectors: bool | _Sequence_[typing.Never] = ...,
         **options: _Any_,
     ) -> tables.Export[_Note_Object]: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Shelf"], *, where: ShelfWhere | None = ...,
+        properties: _Sequence_[_Shelf_Names] | None = ..., vectors: bool | _Sequence_[typing.Never] = ...,
+        **options: _Any_,
+    ) -> tables.Export[_Shelf_Object]: ...
     if checker.MYPY or checker.TYPE_CHECKING_WITH_PYREFLY or "ty" != "ty":
         @_overload_
         def __call__(
@@ -1331,14 +1389,14 @@ class _AsyncGets(checks.Method, typing.Generic[_State]):
     ) -> AsyncAuthorGet[queries.Ready]: ...
     @_overload_
     def __call__(
-        self, class_name: typing.Literal["Book"], properties: checker.WrittenNames[BookProperty] = ...,
-        **options: _Any_,
-    ) -> AsyncBookGet[queries.Ready]: ...
-    @_overload_
-    def __call__(
         self, class_name: typing.Literal["Note"], properties: checker.WrittenNames[NoteProperty] = ...,
         **options: _Any_,
     ) -> AsyncNoteGet[_State]: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Shelf"], properties: checker.WrittenNames[ShelfProperty] = ...,
+        **options: _Any_,
+    ) -> AsyncShelfGet[queries.Ready]: ...
     if checker.MYPY or checker.TYPE_CHECKING_WITH_PYREFLY or "ty" != "ty":
         @_overload_
         def __call__(
@@ -1398,9 +1456,9 @@ class _AsyncAggregates(checks.Method, typing.Generic[_State]):
         self, class_name: typing.Literal["Author"], **options: _Any_,
     ) -> AsyncAuthorAggregate[queries.Ready]: ...
     @_overload_
-    def __call__(self, class_name: typing.Literal["Book"], **options: _Any_) -> AsyncBookAggregate[queries.Ready]: ...
-    @_overload_
     def __call__(self, class_name: typing.Literal["Note"], **options: _Any_) -> AsyncNoteAggregate[_State]: ...
+    @_overload_
+    def __call__(self, class_name: typing.Literal["Shelf"], **options: _Any_) -> AsyncShelfAggregate[queries.Ready]: ...
     @_overload_
     def __call__(self, *args: checker.AnyArgument, **options: checker.AnyArgument) -> tables.AsyncAggregateBuilder: ...
     if checker.MYPY or checker.TYPE_CHECKING_WITH_PYREFLY or "ty" != "ty":
@@ -1456,16 +1514,6 @@ class _AsyncObjects(checks.Method, typing.Generic[_Pages]):
     @_overload_
     def __call__(
         self, uuid: _UUID_, additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
-        class_name: typing.Literal["Book"] = ..., *args: _Any_, **options: _Any_,
-    ) -> tables.Awaited[_Book_Object | None]: ...
-    @_overload_
-    def __call__(
-        self: _AsyncObjects[tables.WithPages], uuid: None = ..., additional_properties: _Any_ = ...,
-        with_vector: _Any_ = ..., class_name: typing.Literal["Book"] = ..., *args: _Any_, **options: _Any_,
-    ) -> tables.Awaited[dicts.Page[_Book_Object] | None]: ...
-    @_overload_
-    def __call__(
-        self, uuid: _UUID_, additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
         class_name: typing.Literal["Note"] = ..., *args: _Any_, **options: _Any_,
     ) -> tables.Awaited[_Note_Object | None]: ...
     @_overload_
@@ -1473,6 +1521,16 @@ class _AsyncObjects(checks.Method, typing.Generic[_Pages]):
         self: _AsyncObjects[tables.WithPages], uuid: None = ..., additional_properties: _Any_ = ...,
         with_vector: _Any_ = ..., class_name: typing.Literal["Note"] = ..., *args: _Any_, **options: _Any_,
     ) -> tables.Awaited[dicts.Page[_Note_Object] | None]: ...
+    @_overload_
+    def __call__(
+        self, uuid: _UUID_, additional_properties: _Any_ = ..., with_vector: _Any_ = ...,
+        class_name: typing.Literal["Shelf"] = ..., *args: _Any_, **options: _Any_,
+    ) -> tables.Awaited[_Shelf_Object | None]: ...
+    @_overload_
+    def __call__(
+        self: _AsyncObjects[tables.WithPages], uuid: None = ..., additional_properties: _Any_ = ...,
+        with_vector: _Any_ = ..., class_name: typing.Literal["Shelf"] = ..., *args: _Any_, **options: _Any_,
+    ) -> tables.Awaited[dicts.Page[_Shelf_Object] | None]: ...
     if checker.MYPY or checker.TYPE_CHECKING_WITH_PYREFLY or "ty" != "ty":
         @_overload_
         def __call__(
@@ -1513,14 +1571,14 @@ class _AsyncIterations(checks.Method):
     ) -> tables.AsyncIterator[_Author_Object]: ...
     @_overload_
     def __call__(
-        self, class_name: typing.Literal["Book"], *, where: BookWhere | None = ...,
-        properties: _Sequence_[_Book_Names] | None = ..., **options: _Any_,
-    ) -> tables.AsyncIterator[_Book_Object]: ...
-    @_overload_
-    def __call__(
         self, class_name: typing.Literal["Note"], *, where: NoteWhere | None = ...,
         properties: _Sequence_[_Note_Names] | None = ..., **options: _Any_,
     ) -> tables.AsyncIterator[_Note_Object]: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Shelf"], *, where: ShelfWhere | None = ...,
+        properties: _Sequence_[_Shelf_Names] | None = ..., **options: _Any_,
+    ) -> tables.AsyncIterator[_Shelf_Object]: ...
     if checker.MYPY or checker.TYPE_CHECKING_WITH_PYREFLY or "ty" != "ty":
         @_overload_
         def __call__(
@@ -1574,8 +1632,8 @@ class _AsyncExports(checks.Method):
     @_overload_
     def __call__(
         self, class_name: typing.Literal["Article"], *, where: ArticleWhere | None = ...,
-        properties: _Sequence_[_Article_Names] | None = ..., vectors: bool | _Sequence_[typing.Never] = ...,
-        **options: _Any_,
+        properties: _Sequence_[_Article_Names] | None = ...,
+        vectors: bool | _Sequence_[typing.Literal["body", "title"]] = ..., **options: _Any_,
     ) -> tables.AsyncExport[_Article_Object]: ...
     @_overload_
     def __call__(
@@ -1585,16 +1643,16 @@ class _AsyncExports(checks.Method):
     ) -> tables.AsyncExport[_Author_Object]: ...
     @_overload_
     def __call__(
-        self, class_name: typing.Literal["Book"], *, where: BookWhere | None = ...,
-        properties: _Sequence_[_Book_Names] | None = ...,
-        vectors: bool | _Sequence_[typing.Literal["cover", "plot"]] = ..., **options: _Any_,
-    ) -> tables.AsyncExport[_Book_Object]: ...
-    @_overload_
-    def __call__(
         self, class_name: typing.Literal["Note"], *, where: NoteWhere | None = ...,
         properties: _Sequence_[_Note_Names] | None = ..., vectors: bool | _Sequence_[typing.Never] = ...,
         **options: _Any_,
     ) -> tables.AsyncExport[_Note_Object]: ...
+    @_overload_
+    def __call__(
+        self, class_name: typing.Literal["Shelf"], *, where: ShelfWhere | None = ...,
+        properties: _Sequence_[_Shelf_Names] | None = ..., vectors: bool | _Sequence_[typing.Never] = ...,
+        **options: _Any_,
+    ) -> tables.AsyncExport[_Shelf_Object]: ...
     if checker.MYPY or checker.TYPE_CHECKING_WITH_PYREFLY or "ty" != "ty":
         @_overload_
         def __call__(
