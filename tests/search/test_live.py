@@ -11,7 +11,7 @@ from tests.search import library, modules
 from tests.search.comparison import Server
 from tests.support.servers import NEWEST
 from tests.support.stand_ins import exchange_with
-from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.exceptions import QueryValueError, UnexpectedStatusCodeException
 
 QUERY = "{Get{Article{title}}}"
 TASK = 'generate(groupedResult: {task: "Sum up", properties: ["title"]}) {groupedResult}'
@@ -65,12 +65,20 @@ def test_the_task_of_a_grouped_keyword_search_reads_all_results(filled, page, co
     assert group == first_group(filled.ask_graphql, search, TASK)
 
 
-@pytest.mark.parametrize("task", ['{task: "fail"}', '{task: "Sum up", properties: ["unknown"]}'])
-def test_the_groups_of_a_keyword_search_outlast_a_failed_task(filled, task):
-    group = first_group(filled.ask_messages, 'bm25: {query: "scene xx"}', f"generate(groupedResult: {task}) {{error}}")
+def test_the_groups_of_a_keyword_search_outlast_a_failed_task(filled):
+    task = 'generate(groupedResult: {task: "fail"}) {error}'
+
+    group = first_group(filled.ask_messages, 'bm25: {query: "scene xx"}', task)
 
     assert group["group"]["hits"] == [{"title": "scene xx"}]
     assert group["generate"]["error"]
+
+
+def test_a_grouped_keyword_search_is_refused_if_its_task_has_no_known_property(filled):
+    task = 'generate(groupedResult: {task: "Sum up", properties: ["unknown"]}) {error}'
+
+    with pytest.raises(QueryValueError, match="class Scene has no property unknown"):
+        first_group(filled.ask_messages, 'bm25: {query: "scene xx"}', task)
 
 
 def test_a_keyword_search_reranks_before_it_groups(filled):
