@@ -30,7 +30,16 @@ from typing import Any, Self
 
 import weaviate
 from benchmarks.harness import ROOT, clean_environ, environment, installed, print_table
-from benchmarks.server_client import ALL_PROPERTIES, ANSWERS, DIMENSIONS, NEW_CLIENT, NOTES, REPORTS, reports
+from benchmarks.server_client import (
+    ALL_PROPERTIES,
+    ANSWERS,
+    DIMENSIONS,
+    NEW_CLIENT,
+    NOTES,
+    REPORTS,
+    WITH_AIOHTTP,
+    reports,
+)
 from tests.support import servers
 from tests.support.relay import AUTHORITY, Relay
 from weaviate.embedded import EmbeddedDB
@@ -90,6 +99,7 @@ TABLES = (
             Work(ALL_PROPERTIES, 45, 20),
             Work("count", 30, 20),
             Work("500 searches, 50 in flight", 15),
+            Work(WITH_AIOHTTP, 15),
             Work("1,000 rows", 30),
             Work("1,000 rows with vectors", 15),
             Work("1,000 rows with vectors, as arrays", 15),
@@ -104,6 +114,7 @@ TABLES = (
             Work("10 rows", 15, 5),
             Work("count", 15, 5),
             Work("500 searches, 50 in flight", 9),
+            Work(WITH_AIOHTTP, 9),
             Work("1,000 rows", 15),
             Work("import of 20,000 objects", 3, imports=20_000, warms_up=False),
         ),
@@ -202,13 +213,14 @@ def count(client: weaviate.Client, class_name: str) -> int:
 
 @contextmanager
 def workers(names: Sequence[str], address: Sequence[str]) -> Generator[dict[str, Worker]]:
-    """Start a process for each client. All can import numpy."""
-    program, numpy = ROOT / "benchmarks" / "server_client.py", installed("numpy")
+    """Start a process for each client. All can import numpy and aiohttp."""
+    program = ROOT / "benchmarks" / "server_client.py"
+    folders = installed("numpy"), installed("aiohttp")
     with ExitStack() as running:
         started: dict[str, Worker] = {}
         for name in names:
             python = environment(name if name in {"v3", "v4"} else "bench")
-            started[name] = running.enter_context(Worker([python, "-I", program, name, *address, numpy]))
+            started[name] = running.enter_context(Worker([python, "-I", program, name, *address, *folders]))
         yield started
 
 

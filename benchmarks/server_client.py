@@ -34,6 +34,7 @@ TICKET_FIELDS = ["title", "body"]
 REPORTS, DRAFTS = 1200, 60
 NEW_CLIENT = "from a new client to its first result"
 ALL_PROPERTIES = "10 rows near a vector, with all properties"
+WITH_AIOHTTP = "500 searches, 50 in flight, with aiohttp"
 ANSWERS = "answers"
 PAGES = 10
 OFFER_FIELDS = ["number", "title", "category", "price"]
@@ -163,6 +164,19 @@ def _cheapest_typed_offers(client: Any, offset: int, limit: int) -> Any:
     return client.query.get(offer).with_sort(offer.price.asc()).with_offset(offset).with_limit(limit).do()
 
 
+@cache
+def _aiohttp_client(shared: Works, url: str) -> Any:
+    """Return a connected client with the transport and the timeout that the manual advises for busy services."""
+    weaviate, transport = import_module("weaviate"), import_module("httpx_aiohttp.httpx2").AiohttpTransport()
+    config = weaviate.Config(total_timeout=180, raise_graphql_errors=True)
+    return shared.connected(weaviate.AsyncClient(url, transport=transport, additional_config=config))
+
+
+def _search_with_aiohttp(shared: Works, url: str, near: Callable[[Any], Any]) -> None:
+    client = _aiohttp_client(shared, url)
+    shared.at_once(lambda: near(client).do(), 500, 50)
+
+
 def _ours(shared: Works, url: str, name: str) -> dict[str, Callable[[], object]]:
     weaviate = import_module("weaviate")
     api = {"messages": "search", "graphql": "graphql"}.get(name, "auto")
@@ -218,6 +232,7 @@ def _ours(shared: Works, url: str, name: str) -> dict[str, Callable[[], object]]
         "3 queries in one": lambda: client.query.multi_get([rows(10).with_alias(alias) for alias in "abc"]).do(),
         "sorted search": lambda: near().with_sort({"path": ["number"], "order": "asc"}).do(),
         "500 searches, 50 in flight": lambda: shared.at_once(lambda: near(many).do(), 500, 50),
+        WITH_AIOHTTP: partial(_search_with_aiohttp, shared, url, near),
         "import of 2,000 objects": lambda: add_to_batch(2000),
         "import of 20,000 objects": import_objects,
         "20,000 objects added to a batch": lambda: add_to_batch(20_000),
@@ -354,6 +369,7 @@ def _version_4(shared: Works, url: str, grpc_port: int) -> dict[str, Callable[[]
         "1,000 rows with vectors": lambda: rows(1000, include_vector=True),
         "1,000 rows with vectors, as arrays": lambda: rows(1000, include_vector=True),  # it only has lists
         "500 searches, 50 in flight": lambda: shared.at_once(lambda: near(many), 500, 50),
+        WITH_AIOHTTP: lambda: shared.at_once(lambda: near(many), 500, 50),  # it only has gRPC
         "import of 20,000 objects": import_objects,
         "20,000 objects added to a batch": import_objects,
         "a search after 12 idle seconds": near,
