@@ -127,12 +127,16 @@ def with_costs(page: str, run: dict[str, Any]) -> str:
     """Return a page with the costs of workarounds at each size, in the table after `<!-- costs: repairs -->`."""
     cells: dict[str, list[str]] = {}
     requests: dict[str, str] = {}
-    for table in run["tables"]:
-        for name, plain, _, plain_answer, repaired, count, answer in table["rows"] if "CPU" in table["title"] else ():
+    columns: list[str] = []
+    for table in (each for each in run["tables"] if "CPU" in each["title"]):
+        (size,) = re.findall(r"[\d,]+ objects", table["title"])
+        columns += f"{size}, as written", f"{size}, with workarounds"
+        for name, plain, _, plain_answer, repaired, count, answer in table["rows"]:
             cells.setdefault(name, []).extend([_starred(plain, plain_answer), _starred(repaired, answer)])
             requests[name] = count
     rows = "".join(f"| {name} | {' | '.join(costs)} | {requests[name]} |\n" for name, costs in cells.items())
-    return re.sub(r"(<!-- costs: repairs -->\n\n.*\n.*\n)(?:\|.*\n)*", lambda match: match[1] + rows, page)
+    head = f"| query | {' | '.join(columns)} | requests |\n{'|---' * (len(columns) + 2)}|\n"
+    return re.sub(r"(<!-- costs: repairs -->\n\n)(?:\|.*\n)*", lambda match: match[1] + head + rows, page)
 
 
 def with_pages(page: str, run: dict[str, Any]) -> str:

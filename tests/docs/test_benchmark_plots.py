@@ -72,6 +72,19 @@ def test_the_costs_of_workarounds_are_those_of_the_recorded_run():
     assert recorded_runs.with_costs(page.replace("| count of IsNull |", "| outdated |"), run) == page
 
 
+def test_the_columns_of_the_costs_are_the_sizes_of_the_run():
+    row = ["ascending", "1.1", "1", "wrong", "45.5", "2", "right"]
+    run = {"tables": [{"title": "Weaviate 1.41.3 with 3,000 objects, CPU time of the server", "rows": [row]}]}
+
+    page = recorded_runs.with_costs("<!-- costs: repairs -->\n\n| outdated |\n|---|\n", run)
+
+    assert page.splitlines()[2:] == [
+        "| query | 3,000 objects, as written | 3,000 objects, with workarounds | requests |",
+        "|---|---|---|---|",
+        "| ascending | 1.1 \\* | 45.5 | 2 |",
+    ]
+
+
 @pytest.mark.parametrize("path", ["docs/performance.md", "benchmarks/README.md"])
 def test_the_tables_are_those_of_the_recorded_run(path):
     run = json.loads((recorded_runs.ROOT / "benchmarks/results/server.json").read_text())
