@@ -73,6 +73,9 @@ def measure_framework(
 def make_index_cheap(client: weaviate.Client, class_name: str) -> None:
     """Create the empty class of a store again, with a vector index that is quick to fill."""
     definition = client.schema.get(class_name)
+    if not definition.get("vectorConfig") and "vectorIndexConfig" not in definition:
+        # The official stores name no vector settings, and from Weaviate 1.40 on, such a class has no vector.
+        definition |= {"vectorizer": "none", "vectorIndexType": "hnsw", "vectorIndexConfig": {}}
     for vector in definition.get("vectorConfig", {}).values() or [definition]:
         vector["vectorIndexConfig"] |= CHEAP_INDEX
     client.schema.delete_class(class_name)
