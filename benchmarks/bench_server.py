@@ -189,6 +189,8 @@ def at_distance(address: Sequence[str], round_trip: int) -> Generator[list[str]]
 
 def fill(client: weaviate.Client) -> None:
     """Store the objects to search, and those to iterate over."""
+    # Auto-schema would name the vector, and version 3 would then get an empty list for it.
+    client.schema.create_class({"class": "Article", "vectorizer": "none"})
     random.seed(1)
     with client.batch(raise_on_error=True) as batch:
         for number in range(1000):
