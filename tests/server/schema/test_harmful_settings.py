@@ -25,6 +25,15 @@ def test_a_missing_bm25_parameter_gets_its_default(client, name, call, given, st
     assert client.schema.get(name)["invertedIndexConfig"]["bm25"] == stored
 
 
+@pytest.mark.parametrize(("key", "stored"), [("k1", {"b": 0.5, "k1": 1.2}), ("b", {"b": 0.75, "k1": 2})])
+def test_an_update_of_a_bm25_parameter_to_none_sets_its_default(client, name, key, stored):
+    client.schema.create_class({"class": name, "invertedIndexConfig": {"bm25": {"b": 0.5, "k1": 2}}})
+
+    client.schema.update_config(name, {"invertedIndexConfig": {"bm25": {key: None}}})
+
+    assert client.schema.get(name)["invertedIndexConfig"]["bm25"] == stored
+
+
 def test_a_saved_definition_keeps_a_bm25_parameter_of_zero(client, name):
     client.schema.create_class({"class": name, "invertedIndexConfig": {"bm25": {"b": 0, "k1": 1}}})
     saved = client.schema.get(name)
