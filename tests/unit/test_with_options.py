@@ -4,6 +4,7 @@ import pytest
 
 import weaviate
 from weaviate.connect.transport import Response
+from weaviate.exceptions import QueryValueError
 
 
 class Recorder:
@@ -57,6 +58,22 @@ def test_an_authorization_header_takes_the_place_of_the_credentials(client, tran
     names = [name for name, _ in transport.sent[-1][0].headers]
     assert headers_of(transport)["authorization"] == "Bearer other"
     assert names.count("authorization") == 1
+
+
+@pytest.mark.parametrize("key", ["Bearer other", lambda: "Bearer other"])
+def test_multi_get_sends_no_query_with_another_key_than_its_own(client, key):
+    user = client.with_options(headers={"Authorization": key})
+
+    with pytest.raises(QueryValueError, match=r"get_builder\[1\] is from a client with another authorization header"):
+        client.query.multi_get([client.query.get("Author", "name"), user.query.get("Book", "title")])
+
+
+def test_multi_get_takes_queries_whose_headers_it_sends(client):
+    query = client.with_options(tenant="acme", timeout=5).query.get("Book", "title")
+
+    both = client.with_options(headers={"X-C": "3"}).query.multi_get([query, client.query.get("Author", "name")])
+
+    assert both.build() == '{Get{Book(tenant:"acme"){title} Author{name}}}'
 
 
 def test_timeouts_hold_for_the_copy_alone(client, transport):
