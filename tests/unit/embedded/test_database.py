@@ -291,6 +291,22 @@ def test_the_folders_may_be_path_objects(binary, tmp_path):
 
 
 @runs_embedded_server
+@pytest.mark.parametrize("folder", ["home/data", "~/data"], ids=["new", "stored by 0.24.0"])
+def test_a_tilde_is_the_home_folder_unless_the_data_is_in_a_folder_of_that_name(binary, tmp_path, monkeypatch, folder):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("HOME", str(tmp_path / "home"))
+    is_stored = folder.startswith("~")
+    if is_stored:
+        (tmp_path / folder).mkdir(parents=True)
+
+    with weaviate.Client(embedded_options=EmbeddedOptions("~/data", "~/cache", port=0)):
+        settings = json.loads((tmp_path / folder / "environment.json").read_text())
+
+    assert settings["PERSISTENCE_DATA_PATH"] == str(tmp_path / folder)
+    assert (tmp_path / "~").exists() == is_stored
+
+
+@runs_embedded_server
 def test_two_servers_with_the_default_grpc_port(binary, options):
     with socket.create_server(("", 0)) as taken:
         options.grpc_port = taken.getsockname()[1]
