@@ -193,3 +193,13 @@ def test_a_dump_is_refused_also_after_rows_without_a_uuid(books):
         books.load([{"uuid": uid(2)}, {"uuid": None, "title": "Kelp"}, {"uuid": "b7"}, 7, {"uuid": uid(1)}])
 
     assert books.column("title") == ["Tides"]
+
+
+@pytest.mark.parametrize("key", ["", [""], ["title", ""]])
+def test_an_empty_name_of_a_key_is_refused(books, key):
+    books.load(BLOG)
+
+    with pytest.raises(ValueError, match="uuid is an empty text"):
+        books.load(BLOG, uuid=key)
+
+    assert books.column("title") == ["Kelp", "Tides"]

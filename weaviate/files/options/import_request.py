@@ -338,6 +338,8 @@ def uuid_source(uuid: object, class_name: ClassName) -> UuidSource | PropertyKey
     """
     if is_list_or_tuple(uuid):
         return _key_of_parts([uuid_source(part, class_name) for part in uuid])
+    if isinstance(uuid, str) and not uuid:  # as from an unset variable of a shell
+        raise ValueError('uuid is an empty text: name the key, as in uuid="isbn", or leave it out')
     if uuid is None or isinstance(uuid, str) or not hasattr(type(uuid), "path"):
         return cast("UuidSource", uuid)
     from weaviate._given.row_names import key_property
