@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import datetime
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any, cast
 
@@ -84,10 +84,13 @@ def dump_model(item: Any, *, only_given: bool, computed: Collection[str]) -> Jso
 
 
 def properties_of_dump(
-    dump: JsonObject, item: Any, class_name: ClassName | None, *, has_ints: bool = False
+    dump: JsonObject, item: Any, class_name: ClassName | None, *, has_ints: bool = False, is_row: bool = False
 ) -> JsonObject:
-    """Convert the dump of the pydantic model `item` to properties, as `model_properties` describes."""
-    values: JsonObject = _plain(dump, has_ints)
+    """Convert the dump of the pydantic model `item` to properties, as `model_properties` describes.
+
+    With `is_row`, raise `TypeError` for an iterator. A job dumps a row several times, and would then find it empty.
+    """
+    values: JsonObject = _plain(dump, has_ints, type(item).__name__ if is_row else None)
     if not isinstance(class_name, type) and not hasattr(item, "__weaviate_fields__"):
         return values
     from weaviate.classes.result_classes import with_server_names
@@ -95,7 +98,7 @@ def properties_of_dump(
     return with_server_names(values, item, class_name if isinstance(class_name, type) else None)
 
 
-def _plain(value: Any, has_ints: bool) -> Any:
+def _plain(value: Any, has_ints: bool, row_class: str | None) -> Any:
     """Convert a value of a pydantic model to a value that the client can serialize as JSON.
 
     Floats and datetimes are unchanged, so that NaN and a missing time zone raise the same errors as in a dict.
@@ -103,12 +106,12 @@ def _plain(value: Any, has_ints: bool) -> Any:
     if value is None or isinstance(value, (str, int, float, datetime.date)) or hasattr(value, "tolist"):
         return value
     if is_mapping(value):
-        return {key: _plain(item, has_ints) for key, item in value.items()}
+        return {key: _plain(item, has_ints, row_class) for key, item in value.items()}
     if isinstance(value, (set, frozenset)):
         members = cast("Collection[object]", value)
-        return in_fixed_order(members, [_plain(item, has_ints) for item in members])
+        return in_fixed_order(members, [_plain(item, has_ints, row_class) for item in members])
     if isinstance(value, (list, tuple)):
-        return [_plain(item, has_ints) for item in cast("Iterable[object]", value)]
+        return [_plain(item, has_ints, row_class) for item in cast("Iterable[object]", value)]
     if isinstance(value, bytes):
         return Base64.of(value)
     if isinstance(value, Decimal):
@@ -117,6 +120,11 @@ def _plain(value: Any, has_ints: bool) -> Any:
             return value
         is_small_int = number.is_integer() and abs(number) <= 2**53
         return int(number) if has_ints and is_small_int else number
+    if row_class and isinstance(value, Iterator):
+        raise TypeError(
+            f"a field of {row_class} can be read only once, as pydantic makes an iterator of an Iterable, but an "
+            "import or update reads its rows several times: declare that field as a list"
+        )
     from pydantic_core import to_jsonable_python
 
     from weaviate.classes.record import Ref
