@@ -5,13 +5,14 @@ from __future__ import annotations
 import datetime
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from decimal import Decimal
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.log_once import log_once
 from weaviate._core.objects import Base64, in_fixed_order
 from weaviate._given.orm_rows import is_table_model, log_unwritten, reload_expired
 from weaviate.connect.base_connection import BaseConnection
-from weaviate.types import UUID, ClassName, JsonObject, TypedClass, is_mapping
+from weaviate.types import UUID, ClassName, JsonObject, TypedClass, is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
     from weaviate._given.row_names import RowNames
@@ -79,18 +80,18 @@ def dump_model(item: Any, *, only_given: bool, computed: Collection[str]) -> Jso
     if is_table_model(item.__class__):
         reload_expired(item, include)
         log_unwritten(item, include)
+    if _declares_iterable(item.__class__):
+        for iterator in _kept_iterators(item):
+            iterator.position = 0
     dump: JsonObject = item.model_dump(by_alias=True, include=include)
     return dump
 
 
 def properties_of_dump(
-    dump: JsonObject, item: Any, class_name: ClassName | None, *, has_ints: bool = False, is_row: bool = False
+    dump: JsonObject, item: Any, class_name: ClassName | None, *, has_ints: bool = False
 ) -> JsonObject:
-    """Convert the dump of the pydantic model `item` to properties, as `model_properties` describes.
-
-    With `is_row`, raise `TypeError` for an iterator. A job dumps a row several times, and would then find it empty.
-    """
-    values: JsonObject = _plain(dump, has_ints, type(item).__name__ if is_row else None)
+    """Convert the dump of the pydantic model `item` to properties, as `model_properties` describes."""
+    values: JsonObject = _plain(dump, has_ints)
     if not isinstance(class_name, type) and not hasattr(item, "__weaviate_fields__"):
         return values
     from weaviate.classes.result_classes import with_server_names
@@ -98,7 +99,7 @@ def properties_of_dump(
     return with_server_names(values, item, class_name if isinstance(class_name, type) else None)
 
 
-def _plain(value: Any, has_ints: bool, row_class: str | None) -> Any:
+def _plain(value: Any, has_ints: bool) -> Any:
     """Convert a value of a pydantic model to a value that the client can serialize as JSON.
 
     Floats and datetimes are unchanged, so that NaN and a missing time zone raise the same errors as in a dict.
@@ -106,12 +107,12 @@ def _plain(value: Any, has_ints: bool, row_class: str | None) -> Any:
     if value is None or isinstance(value, (str, int, float, datetime.date)) or hasattr(value, "tolist"):
         return value
     if is_mapping(value):
-        return {key: _plain(item, has_ints, row_class) for key, item in value.items()}
+        return {key: _plain(item, has_ints) for key, item in value.items()}
     if isinstance(value, (set, frozenset)):
         members = cast("Collection[object]", value)
-        return in_fixed_order(members, [_plain(item, has_ints, row_class) for item in members])
+        return in_fixed_order(members, [_plain(item, has_ints) for item in members])
     if isinstance(value, (list, tuple)):
-        return [_plain(item, has_ints, row_class) for item in cast("Iterable[object]", value)]
+        return [_plain(item, has_ints) for item in cast("Iterable[object]", value)]
     if isinstance(value, bytes):
         return Base64.of(value)
     if isinstance(value, Decimal):
@@ -120,16 +121,57 @@ def _plain(value: Any, has_ints: bool, row_class: str | None) -> Any:
             return value
         is_small_int = number.is_integer() and abs(number) <= 2**53
         return int(number) if has_ints and is_small_int else number
-    if row_class and isinstance(value, Iterator):
-        raise TypeError(
-            f"a field of {row_class} can be read only once, as pydantic makes an iterator of an Iterable, but an "
-            "import or update reads its rows several times: declare that field as a list"
-        )
     from pydantic_core import to_jsonable_python
 
     from weaviate.classes.record import Ref
 
     return cast("Any", value) if isinstance(value, Ref) else to_jsonable_python(value)
+
+
+# pydantic stores a field of the type `Iterable` as an iterator. A job's second dump of a row would find it empty.
+
+
+class _KeptIterator(Iterator[object]):
+    """An iterator that keeps its items, and the error that has ended it, so that it can be read again."""
+
+    def __init__(self, source: Iterator[object]) -> None:
+        self.position = 0
+        self._source = source
+        self._items: list[object] = []
+        self._end: Exception | None = None
+
+    def __next__(self) -> object:
+        if self.position == len(self._items):
+            if self._end is not None:  # pydantic would go on after an invalid item
+                raise self._end
+            try:
+                self._items.append(next(self._source))
+            except Exception as error:
+                self._end = error
+                raise
+        self.position += 1
+        return self._items[self.position - 1]
+
+
+@lru_cache(maxsize=256)
+def _declares_iterable(model: type) -> bool:
+    """Return True if a model, or one inside it, may have a field of the type `Iterable`."""
+    return "'type': 'generator'" in repr(getattr(model, "__pydantic_core_schema__", None))
+
+
+def _kept_iterators(value: object) -> Iterator[_KeptIterator]:
+    """Put a `_KeptIterator` in place of each of pydantic's iterators in a model and its nested models, and yield it."""
+    if isinstance(value, _KeptIterator):
+        yield value
+    elif is_pydantic(value):
+        fields = vars(value)
+        for name, item in fields.items():
+            if type(item).__name__ == "ValidatorIterator":
+                fields[name] = _KeptIterator(item)
+            yield from _kept_iterators(fields[name])
+    elif is_mapping(value) or is_list_or_tuple(value):
+        for item in value.values() if is_mapping(value) else value:
+            yield from _kept_iterators(item)
 
 
 # Finds the defaults of a pydantic model that the program has changed in place, as by `hit.tags.append("seen")`.
