@@ -307,6 +307,15 @@ def test_a_tilde_is_the_home_folder_unless_the_data_is_in_a_folder_of_that_name(
 
 
 @runs_embedded_server
+def test_a_tilde_before_the_name_of_no_user_is_part_of_the_name(binary, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    settings = environment_of(EmbeddedOptions("~scratch", tmp_path / "cache", port=0))
+
+    assert settings["PERSISTENCE_DATA_PATH"] == str(tmp_path / "~scratch")
+
+
+@runs_embedded_server
 def test_two_servers_with_the_default_grpc_port(binary, options):
     with socket.create_server(("", 0)) as taken:
         options.grpc_port = taken.getsockname()[1]
