@@ -76,6 +76,21 @@ def test_multi_get_takes_queries_whose_headers_it_sends(client):
     assert both.build() == '{Get{Book(tenant:"acme"){title} Author{name}}}'
 
 
+def test_a_copy_can_send_the_queries_of_its_original_with_its_own_key(client, transport):
+    user = client.with_options(headers={"Authorization": "Bearer other"}, repairs=False)
+
+    user.query.multi_get([client.query.get("Book", "title")]).do()
+
+    assert headers_of(transport)["authorization"] == "Bearer other"
+
+
+def test_multi_get_sends_no_query_to_another_server_than_its_own(client):
+    with weaviate.Client(":memory:") as first, weaviate.Client(":memory:") as second:
+        for other in (client, second):
+            with pytest.raises(QueryValueError, match="from a client with another server"):
+                first.query.multi_get([other.query.get("Book", "title")])
+
+
 def test_timeouts_hold_for_the_copy_alone(client, transport):
     client.with_options(timeout=(1, 2)).schema.get()
     copy_of_deadline = transport.sent[-1][1]
