@@ -13,7 +13,7 @@ import httpx
 
 from tests.support import servers
 from tests.support.providers import ALLOWED_HOSTS
-from weaviate.embedded.ports import free_ports
+from weaviate.embedded.ports import free_ports, renew_reservation
 
 NODES = range(3)
 ROOT_KEY, APPLICATION_KEY = "root-key", "application-key"
@@ -39,11 +39,16 @@ class Ports(NamedTuple):
     def free(cls):
         return cls(*free_ports(3), gossip=free_ports(2)[0], raft=free_ports(2)[0])
 
+    def reserve(self):
+        """Keep the ports for a minute from programs and connections that ask for any free one."""
+        for port in (*self, self.gossip + 1, self.raft + 1):
+            renew_reservation(port)
+
 
 class ThreeNodes:
     """Runs while its `with` block does. Clusters with different `offset`s, in tens, can run at the same time.
 
-    Tests pass `offset=None`, which takes free ports. Another program may then take those of a node that is down.
+    Tests pass `offset=None`, which takes free ports. Those of a node that is down stay reserved for a minute.
     """
 
     def __init__(self, version, folder, offset=0, settings=None):
@@ -73,6 +78,7 @@ class ThreeNodes:
 
     def start(self, node):
         ports, neighbor = self.ports[node], self.ports[0 if node else 1]
+        ports.reserve()
         settings = {
             "API_BASED_MODULES_DISABLED": "true",
             "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "true",
@@ -112,10 +118,12 @@ class ThreeNodes:
     def kill(self, node):
         self.processes[node].kill()
         self.processes[node].wait()
+        self.ports[node].reserve()
 
     def stop(self, node):
         self.processes[node].terminate()
         self.processes[node].wait()
+        self.ports[node].reserve()
 
     def http(self):
         """Return a plain HTTP client that may do everything."""
