@@ -37,7 +37,7 @@ CALLS = {
         str,
     ),
     "class of a reference": (
-        lambda c, text: DataObject(c).reference.delete(UUID, "p", UUID, text, "B"),
+        lambda c, text: DataObject(c).reference.add(UUID, "p", UUID, text, "B"),
         f"/v1/objects/{{}}/{UUID}/references/p",
         capital,
     ),

@@ -491,17 +491,49 @@ def change_references(
     _expect_object(response, f"{action} of property {name}", class_name, uuid, tenant, status)
 
 
-def stored_beacons(catalog: Catalog, source: ReferenceSource, uuid: str) -> Flow[list[str]]:
-    """Return the beacons that delete the references to `uuid`, for a call that does not name the target's class.
+def stored_beacons(catalog: Catalog, source: ReferenceSource, uuid: str, class_name: str | None) -> Flow[list[str]]:
+    """Return the beacons that delete the references to an object. The call or a stored beacon may lack its class.
 
     The server deletes only an equal beacon, and adds the class itself only if the property leads to a single one:
     https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/objects/references_delete.go
     """
-    plain = [beacon_of(uuid)]
+    given, classless = beacon_of(uuid, class_name), beacon_of(uuid)
     name = source.property_name
     definition = (yield from catalog.recent_class(source.class_name)) if source.class_name else None
-    if definition and len(reference_targets(definition).get(name, ())) < 2:
-        return plain
+    targets = reference_targets(definition or {}).get(name, [])
+    if (definition or class_name) and len(targets) < 2:
+        return [given]
+    found = yield from _beacons_to(source, uuid)
+    if class_name is None:
+        classes = sorted({each for each, _ in map(target_of, found) if each})
+        if len(classes) > 1:
+            raise WriteRefusedError(
+                f"{name} refers to an object {uuid} in each of {' and '.join(classes)}: "
+                "pass to_class_name to say which reference to delete"
+            )
+        return found or [given]
+    if classless not in found:
+        return [given]
+    # In a tenant, the server refuses a beacon without a class.
+    lookups = [object_exists(uuid, each, consistency_level=source.consistency_level, tenant=None) for each in targets]
+    try:
+        classes = list(compress(targets, (yield from concurrently(lookups, _LOOKUPS_AT_ONCE))))
+    except UnexpectedStatusCodeException as error:
+        if not (is_hidden(error) and given in found):
+            raise
+        return [given]  # the other beacon may lead to the class that this key can't read
+    if set(classes) <= {class_name}:
+        return [given, classless]
+    if class_name in classes and given not in found:
+        raise WriteRefusedError(
+            f"{name} refers to {uuid} without a class, and each of {' and '.join(classes)} has that uuid: "
+            "call reference.update with the targets to keep"
+        )
+    return [given]
+
+
+def _beacons_to(source: ReferenceSource, uuid: str) -> Flow[list[str]]:
+    """Return the stored beacons of a property that end with `uuid`, or none if the source may not be read."""
     try:
         stored = yield from get_object(
             source.uuid, source.class_name, consistency_level=source.consistency_level, tenant=source.tenant
@@ -509,17 +541,10 @@ def stored_beacons(catalog: Catalog, source: ReferenceSource, uuid: str) -> Flow
     except UnexpectedStatusCodeException as error:
         if not is_hidden(error):
             raise
-        return plain
-    references = section(stored, "properties").get(name)
+        return []
+    references = section(stored, "properties").get(source.property_name)
     beacons = [item.get("beacon", "") for item in references if is_object(item)] if is_list(references) else []
-    found = sorted({beacon for beacon in beacons if beacon.lower().endswith(f"/{uuid}")})
-    classes = sorted({class_name for class_name, _ in map(target_of, found) if class_name})
-    if len(classes) > 1:
-        raise WriteRefusedError(
-            f"{name} refers to an object {uuid} in each of {' and '.join(classes)}: "
-            "pass to_class_name to say which reference to delete"
-        )
-    return found or plain
+    return sorted({beacon for beacon in beacons if beacon.lower().endswith(f"/{uuid}")})
 
 
 def _expect_object(
