@@ -1,7 +1,8 @@
-"""pydantic makes an iterator of a field of the type `Iterable`. A job stores its items, though it reads a row twice."""
+"""A field of a pydantic model can hold an iterator. A job stores its items, though it reads a row twice."""
 
 from collections.abc import Iterable
-from typing import Annotated
+from dataclasses import dataclass
+from typing import Annotated, Any
 
 import pytest
 from pydantic import BaseModel, Field, PlainSerializer, computed_field
@@ -69,3 +70,61 @@ def test_an_invalid_item_fails_its_row(books):
 
     assert "Input should be a valid string" in result.failed[0].reason
     assert books.column("tags") == [["mud"]]
+
+
+class Open(BaseModel, extra="allow"):
+    title: str
+
+
+class Untyped(BaseModel):
+    title: str
+    tags: Any
+
+
+class UntypedSerialized(BaseModel):
+    title: str
+    tags: Annotated[Any, PlainSerializer(list)]
+
+
+class Listed(BaseModel):
+    title: str
+    tags: list[str] = []
+
+
+@dataclass(frozen=True)
+class Shelf:
+    tags: Any
+
+
+@pytest.mark.parametrize("model", [Open, Untyped, UntypedSerialized])
+def test_a_field_without_a_type_keeps_the_items_of_its_iterator(books, model):
+    books.load([model(title="Tides", tags=map(str.lower, ["Sea", "Moon"]))], uuid="title")
+    imported = books.column("tags")
+    books.client.batch.update_objects("Book", [model(title="Tides", tags=iter(["mud"]))], uuid="title")
+
+    assert (imported, books.column("tags")) == ([["sea", "moon"]], [["mud"]])
+
+
+@pytest.mark.filterwarnings("ignore:Pydantic serializer warnings")
+def test_a_generator_that_was_assigned_to_a_list_field_keeps_its_items(books):
+    book = Listed(title="Tides", tags=["Sea"])
+    book.tags = (tag.lower() for tag in book.tags)
+
+    books.load([book])
+
+    assert books.column("tags") == [["sea"]]
+
+
+@pytest.mark.parametrize("outer", [list, tuple, iter])
+@pytest.mark.parametrize("inner", [dict, Shelf])
+def test_an_iterator_deep_in_a_field_keeps_its_items(books, outer, inner):
+    books.load([Open(title="Tides", shelves=outer([inner(tags=iter(["sea"]))]))])
+
+    assert books.column("shelves") == [[{"tags": ["sea"]}]]
+
+
+def test_an_iterator_that_raises_fails_its_row(books):
+    result = books.load([Untyped(title="Tides", tags=map(int, ["1", "x", "3"])), Untyped(title="Eels", tags=[4])])
+
+    assert "invalid literal" in result.failed[0].reason
+    assert books.column("title") == ["Eels"]
