@@ -48,7 +48,7 @@ data_object.export:where             4       4      4      4      4        7!   
 data_object.export:exact             4       4      4      4      4        7!    1!     4     6                6
 reference.add                        1       1      1      1      1        1!     1     1     1                1
 reference.update                     1       1      1      1      1        1!     1     1     1                1
-reference.delete                     2       2      2      2      2        2!     2     2     2                2
+reference.delete                     2       1      2      2      2        1!     2     2     1                1
 batch.add_data_object                1       1      1      2      1        1!     1     1     1                2
 batch.add_reference                  1       1      1      1      1        1!     1     1     1                1
 batch.create_object                  1       1      1      2      1        1!     1     1     1                2
@@ -92,7 +92,7 @@ data_object.export:where            P     7       28        16              26  
 data_object.export:exact            P     7       28        16              26                        26w
 reference.add                       P    1!       1!        1!              1!                         1!
 reference.update                    P    1!       1!        1!              1!                         1!
-reference.delete                    P    3!       2!        3!              5!                         6!
+reference.delete                    P    3!       2!        3!              5!                         1!
 batch.add_data_object               4     3       4!         6               6                          6
 batch.add_reference                 P     6       4!         6              21                         14
 batch.create_object                 4     2       4!         6               6                          6
@@ -180,7 +180,7 @@ data_object.export:where                            10w                   21w   
 data_object.export:exact                            10w                   21w         4                     11
 reference.add                                         1                    1!         1                      1
 reference.update                                      1                    1!         1                      1
-reference.delete                                      2                    3!         2                      2
+reference.delete                                      2                    1!         2                      2
 batch.add_data_object                                 1                     3         4                      4
 batch.add_reference                                   1                     6         1                      1
 batch.create_object                                   1                     2         4                      4

@@ -26,7 +26,7 @@ from weaviate._server.written_vectors import fit_vectors, takes_default_name
 from weaviate._write import rules
 from weaviate._write.write import Target, Traits, way_to_accept
 from weaviate.connect import operations
-from weaviate.connect.encoding import encode_json
+from weaviate.connect.encoding import encode_json, render_path
 from weaviate.connect.flow import Flow, concurrently
 from weaviate.connect.operations import decode_object, expect, object_or_none
 from weaviate.connect.server_apis import ServerApis
@@ -498,7 +498,10 @@ def stored_beacons(catalog: Catalog, source: ReferenceSource, uuid: str, class_n
     https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/objects/references_delete.go
     """
     given, classless = beacon_of(uuid, class_name), beacon_of(uuid)
+    if class_name and source.tenant is not None:  # in a tenant, the server refuses a beacon without a class
+        return [given]
     name = source.property_name
+    render_path("/{propertyName}", {"propertyName": name})  # refuses a wrong name before the first request
     definition = (yield from catalog.recent_class(source.class_name)) if source.class_name else None
     targets = reference_targets(definition or {}).get(name, [])
     if (definition or class_name) and len(targets) < 2:
@@ -514,7 +517,6 @@ def stored_beacons(catalog: Catalog, source: ReferenceSource, uuid: str, class_n
         return found or [given]
     if classless not in found:
         return [given]
-    # In a tenant, the server refuses a beacon without a class.
     lookups = [object_exists(uuid, each, consistency_level=source.consistency_level, tenant=None) for each in targets]
     try:
         classes = list(compress(targets, (yield from concurrently(lookups, _LOOKUPS_AT_ONCE))))

@@ -5,7 +5,7 @@ import uuid
 import httpx
 import pytest
 
-from tests.support.stand_ins import client_of
+from tests.support.stand_ins import client_by, client_of
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 A, B, C = (f"0000000{number}-1111-4111-8111-000000000001" for number in (1, 2, 3))
@@ -16,6 +16,18 @@ SUCCESS = {"add": ("POST", 200), "delete": ("DELETE", 204), "update": ("PUT", 20
 def body(call, *beacons):
     items = [{"beacon": f"weaviate://localhost/{beacon}"} for beacon in beacons]
     return items if call == "update" else items[0]
+
+
+def client_that_gets(status, **options):
+    """A delete first looks at the property's targets. Each other request gets `status`."""
+    article = {"class": "Article", "properties": [{"name": "author", "dataType": ["Person"]}]}
+    return client_by(
+        lambda sent: httpx.Response(200, json=article) if sent.method == "GET" else httpx.Response(status), **options
+    )
+
+
+def lookups(call, tenant=None):
+    return ["GET /v1/schema/Article"] if call == "delete" and tenant is None else []
 
 
 @pytest.mark.parametrize(
@@ -30,13 +42,13 @@ def body(call, *beacons):
 @pytest.mark.parametrize("call", SUCCESS)
 def test_each_call(call, more, query):
     method, status = SUCCESS[call]
-    client, server = client_of(httpx.Response(status))
+    client, server = client_that_gets(status)
 
     result = getattr(client.data_object.reference, call)(A.upper(), "author", uuid.UUID(B), "article", "person", **more)
 
     assert result is None
-    assert server.lines == [f"{method} {PATH}{query}"]
-    assert server.bodies == [body(call, f"Person/{B}")]
+    assert server.lines == [*lookups(call, more.get("tenant")), f"{method} {PATH}{query}"]
+    assert server.bodies[-1] == body(call, f"Person/{B}")
 
 
 @pytest.mark.parametrize(
@@ -97,7 +109,7 @@ def test_wrong_arguments_are_refused_before_a_request(call, arguments, error):
 def test_other_statuses(call, status):
     if status == SUCCESS[call][1]:
         return
-    client, _ = client_of(httpx.Response(status))
+    client, _ = client_that_gets(status)
 
     with pytest.raises(UnexpectedStatusCodeException) as caught:
         getattr(client.data_object.reference, call)(A, "author", B, "Article", "Person")
@@ -106,8 +118,8 @@ def test_other_statuses(call, status):
 
 @pytest.mark.parametrize("call", SUCCESS)
 def test_requests_for_references_are_not_retried(call):
-    client, server = client_of(httpx.Response(503), additional_config=None)
+    client, server = client_that_gets(503, additional_config=None)
 
     with pytest.raises(UnexpectedStatusCodeException):
         getattr(client.data_object.reference, call)(A, "author", B, "Article", "Person")
-    assert len(server.lines) == 1
+    assert server.lines == [*lookups(call), f"{SUCCESS[call][0]} {PATH}"]
