@@ -423,17 +423,11 @@ def refuse_shared_uuid(uuid: str, *, consistency_level: str | None, tenant: str 
 
     The versions of a class, such as Article and Article_v2, count as one: a migration copies the uuids.
     """
-
-    def has_object(name: str) -> Flow[bool]:
-        with suppress(TenantNotFoundError):
-            return (yield from object_exists(uuid, name, consistency_level=consistency_level, tenant=tenant))
-        return False
-
     try:
         names = [name for name, item in (yield from read_classes()).items() if has_tenants(item) == bool(tenant)]
         if not _are_several_classes(names):
             return
-        owners = sorted(compress(names, (yield from concurrently([*map(has_object, names)], _LOOKUPS_AT_ONCE))))
+        owners = sorted((yield from _classes_with(uuid, names, consistency_level, tenant)))
     except UnexpectedStatusCodeException as error:
         if error.status_code != 403:
             raise
@@ -444,6 +438,17 @@ def refuse_shared_uuid(uuid: str, *, consistency_level: str | None, tenant: str 
         raise WriteRefusedError(
             f"{' and '.join(owners)} each have an object {uuid}: pass class_name to say which to delete"
         )
+
+
+def _classes_with(uuid: str, names: list[str], level: str | None, tenant: str | None) -> Flow[list[str]]:
+    """Return the classes among `names` that have an object with this uuid."""
+
+    def has_object(name: str) -> Flow[bool]:
+        with suppress(TenantNotFoundError):
+            return (yield from object_exists(uuid, name, consistency_level=level, tenant=tenant))
+        return False
+
+    return list(compress(names, (yield from concurrently([*map(has_object, names)], _LOOKUPS_AT_ONCE))))
 
 
 def _are_several_classes(names: list[str]) -> bool:
@@ -517,9 +522,8 @@ def stored_beacons(catalog: Catalog, source: ReferenceSource, uuid: str, class_n
         return found or [given]
     if classless not in found:
         return [given]
-    lookups = [object_exists(uuid, each, consistency_level=source.consistency_level, tenant=None) for each in targets]
     try:
-        classes = list(compress(targets, (yield from concurrently(lookups, _LOOKUPS_AT_ONCE))))
+        classes = yield from _classes_with(uuid, targets, source.consistency_level, source.tenant)
     except UnexpectedStatusCodeException as error:
         if not (is_hidden(error) and given in found):
             raise
