@@ -37,7 +37,7 @@ CALLS = {
         str,
     ),
     "class of a reference": (
-        lambda c, text: DataObject(c).reference.add(UUID, "p", UUID, text, "B"),
+        lambda c, text: DataObject(c).reference.delete(UUID, "p", UUID, text, "B"),
         f"/v1/objects/{{}}/{UUID}/references/p",
         capital,
     ),
@@ -78,7 +78,8 @@ def test_a_request_has_the_shape_of_its_call(call, text):
         found, _, query = request.target.partition("?")
         assert not any(mark in found for mark in "#\\ ")
         assert (query == "") or (meaning is None and "#" not in query and query.count("=") == query.count("&") + 1)
-        segments, expected = found.split("/"), path.split("/")
+        is_lookup = call == "class of a reference" and request.method == "GET"  # for the property's targets
+        segments, expected = found.split("/"), ("/v1/schema/{}" if is_lookup else path).split("/")
         assert len(segments) == len(expected)
         for segment, wanted in zip(segments, expected, strict=True):
             assert unquote(segment) == (meaning(text) if wanted == "{}" else wanted)
