@@ -272,6 +272,7 @@ class ImportRequest:
             key=key,
             selected=selected or None,
             dropped=dropped,
+            declared=self.row_names.declared if self.row_names else (),
         )
 
     @property

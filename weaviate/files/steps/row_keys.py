@@ -8,7 +8,7 @@ from contextlib import suppress
 from datetime import UTC, datetime
 from typing import Any, NamedTuple
 
-from weaviate._core.arguments import batched
+from weaviate._core.arguments import batched, plain_key
 from weaviate._core.definitions import (
     data_type_of,
     own_vector_names,
@@ -46,7 +46,7 @@ class StoredKey:
     def of(self, values: JsonObject) -> Any:
         """Return the key among the properties of a row or an object, or None. A compound key is one text."""
         with suppress(ValueError):
-            return self.compound.text(values) if self.compound else values.get(self.name)
+            return self.compound.text(values) if self.compound else plain_key(values.get(self.name))
         return None
 
     def comparable(self, key: Any) -> object:
