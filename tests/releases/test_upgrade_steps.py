@@ -343,3 +343,20 @@ def test_the_units_of_a_task_are_in_its_dict_and_in_a_package_of_the_older_serve
 
     assert built_in.rest.distributed_tasks.get()["drop-vector-index"][0].to_dict().get("units") == units
     assert generated.rest.distributed_tasks.get()["drop-vector-index"][0].units[0].id == units[0]["id"]
+
+
+def test_a_new_class_can_have_integers_and_no_property_for_its_key(client, tmp_path):
+    workbook = openpyxl.Workbook()
+    workbook.active.append(["key", "pages"])
+    workbook.active.append(["0a000000-0000-0000-0000-00000000000a", 90])
+    workbook.save(tmp_path / "books.xlsx")
+    client.schema.create_class({"class": "Novel", "properties": [{"name": "pages", "dataType": ["int"]}]})
+
+    client.batch.import_objects(tmp_path / "books.xlsx", "Novel", uuid="key")
+    client.batch.import_objects(tmp_path / "books.xlsx", "Poem", uuid="key", rename={"key": None})
+
+    assert [item["dataType"] for item in client.schema.get("Novel")["properties"]] == [["int"]]
+    for name in "Novel", "Poem":
+        assert client.data_object.get_by_id("0a000000-0000-0000-0000-00000000000a", class_name=name)["properties"] == {
+            "pages": 90
+        }

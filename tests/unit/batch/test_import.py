@@ -73,7 +73,13 @@ def test_uuid_and_vector_come_from_keys_or_functions(server, batch):
     batch.import_objects(rows, "Book", uuid=lambda row: row["isbn"], vector=lambda row: row["embedding"] * 2)
 
     (first,), (second,) = server.batches
-    assert first == {"class": "Book", "properties": {"title": "a"}, "id": ID, "vector": [0.5, 1], "tenant": "t"}
+    assert first == {
+        "class": "Book",
+        "properties": {"isbn": ID, "title": "a"},
+        "id": ID,
+        "vector": [0.5, 1],
+        "tenant": "t",
+    }
     assert (second["id"], second["vector"]) == (ID, [1, 2])
     assert "isbn" in rows[0]
 

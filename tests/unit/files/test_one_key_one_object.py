@@ -3,6 +3,7 @@
 import asyncio
 import re
 from datetime import UTC, date, datetime
+from uuid import UUID
 
 import pandas
 import pytest
@@ -10,7 +11,7 @@ import pytest
 import weaviate
 from tests.support.definitions import prop, uid
 from tests.support.stand_ins import client_behind
-from tests.unit.files.inputs import FORMS, IDS, written
+from tests.unit.files.inputs import CHECKSUM, FORMS, IDS, written
 from weaviate.connect.transport import Response
 from weaviate.exceptions import BatchError
 from weaviate.util import generate_uuid5
@@ -547,3 +548,22 @@ def test_a_new_content_keeps_the_uuid_of_its_own_spelling(books):
     books.load([{"page": 2.0}], uuid="content")
 
     assert books.objects().keys() == {generate_uuid5(f'[["page",{page}]]', "Book//") for page in (1, 2.0)}
+
+
+@pytest.mark.parametrize("key", [CHECKSUM, CHECKSUM.upper(), IDS[0]])
+@pytest.mark.parametrize("write", ["import", "upsert"])
+@pytest.mark.parametrize("form", FORMS)
+def test_a_new_class_stores_a_key_of_hashes_or_uuids_as_it_is_spelled(books, form, write, key):
+    for title in "Tides", "Eels":
+        WRITES[write](books.client.batch, written([{"sku": key, "title": title}], form, books.folder), "Book", "sku")
+
+    assert books.types() == {"sku": "text", "title": "text"}
+    assert books.contents() == {str(UUID(key)): ({"sku": key, "title": "Eels"}, None)}
+
+
+def test_an_existing_class_gets_no_property_for_a_key_of_hashes(books):
+    books.create(title="text")
+
+    books.load([{"sku": CHECKSUM, "title": "Tides"}], uuid="sku")
+
+    assert books.contents() == {str(UUID(CHECKSUM)): ({"title": "Tides"}, None)}

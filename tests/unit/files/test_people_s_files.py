@@ -112,7 +112,7 @@ def test_excel_files(client, tmp_path):
         "printedAt": "2024-03-25T00:00:00Z",
     }
     types = {item["name"]: item["dataType"][0] for item in client.schema.get("Novel")["properties"]}
-    assert types == {"title": "text", "pageCount": "int", "price": "number", "printedAt": "date"}
+    assert types == {"title": "text", "pageCount": "number", "price": "number", "printedAt": "date"}
 
 
 def test_values_as_databases_and_pandas_write_them(stored):

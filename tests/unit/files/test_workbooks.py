@@ -108,7 +108,7 @@ def test_the_lower_row_of_a_header_names_the_columns_of_a_group(books):
 
     load(books, merged(rows, "A1:A2", "B1:C1", "D1:D2"))
 
-    assert books.types() == {"name": "text", "net": "int", "gross": "int", "qty": "int"}
+    assert books.types() == {"name": "text", "net": "number", "gross": "number", "qty": "number"}
 
 
 @pytest.mark.parametrize("options", [{"rename": {"cost": None}}, {"columns": ["qty"]}])
@@ -145,3 +145,30 @@ def test_text_cells_with_thousands_become_numbers_on_request(books):
     load(books, workbook(Stock=[["price"], [2], ["1,234.5"]]), detect_types=True)
 
     assert books.column("price") == [1234.5, 2]
+
+
+def test_whole_prices_may_get_cents_later(books):
+    load(books, workbook(Shop=[["sku", "price"], [1, 20], [2, 35]]), uuid="sku")
+    load(books, workbook(Shop=[["sku", "price"], [1, 19.5], [2, 35]]), uuid="sku")
+
+    assert books.types() == {"sku": "int", "price": "number"}
+    assert books.column("price") == [19.5, 35]
+
+
+def test_whole_numbers_are_integers_on_request(books):
+    load(books, workbook(Stock=[HEADER, TEA]), detect_types=True)
+
+    assert books.types() == {"name": "text", "qty": "int"}
+
+
+def test_whole_numbers_give_the_content_uuids_of_an_int_property(books):
+    books.create(name="text", qty="int")
+    load(books, workbook(Stock=[HEADER, TEA, RICE]), uuid="content")
+    uuids = set(books.objects())
+    books.client.schema.delete_class("Book")
+
+    load(books, workbook(Stock=[HEADER, TEA, RICE]), uuid="content")
+    load(books, workbook(Stock=[HEADER, TEA, RICE, ["Salt", 0.5]]), uuid="content")
+
+    assert books.column("qty") == [0.5, 2, 3]
+    assert uuids < set(books.objects())

@@ -11,7 +11,7 @@ from weaviate._core.arguments import PROPERTY_NAME
 from weaviate._core.definitions import ABOUT, omit
 from weaviate._core.uuids import derived_uuid
 from weaviate.connect.encoding import encode_json
-from weaviate.files.plan.import_plan import ImportPlan
+from weaviate.files.plan.import_plan import WAS_WHOLE, ImportPlan
 from weaviate.files.rows import FLOATS
 from weaviate.files.values.cell_formats import LARGEST_INT, ShownCell
 from weaviate.files.values.column_names import EXTRA_COLUMN, name_key, property_name
@@ -32,6 +32,8 @@ class ContentUuids:
         row_names = plan.request.row_names
         self._references = row_names.references if row_names else set[str]()
         self.hashed_names = _hashed_names(properties, is_file=self._is_file)
+        definitions = [target.definition or {} for target in plan.property_targets().values()]
+        self._integers = {each["name"]: int for each in definitions if each.get("description") == WAS_WHOLE}
         self._is_sheet = plan.layout.is_sheet
         self._keys = {name: self.hashed_names.get(place, place) for name, place in properties.items() if place}
         respelled = [name for name in listed_in_other_spelling(plan) if name in self._keys]
@@ -52,6 +54,8 @@ class ContentUuids:
             content = {place: row[name] for name, place in places if place and row.get(name) is not None}
         if floats := row.get(f"{ABOUT}.{FLOATS}"):
             content = _respelled(content, dict.fromkeys(floats, float))
+        if self._integers:
+            content = _respelled(content, self._integers)
         if EXTRA_COLUMN in row:
             content = content | {name: value for name, value in row[EXTRA_COLUMN].items() if value is not None}
         if self._references:
