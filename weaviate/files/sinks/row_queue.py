@@ -15,6 +15,7 @@ from weaviate._core.objects import links_of
 from weaviate._given.typed_checks import check_declared
 from weaviate._given.typed_objects import Sent, model_of
 from weaviate._objects.late_references import Linked, Unlinked, is_batch_enough, link_before_batch
+from weaviate._server.error_texts import is_tenancy_wrong
 from weaviate.batch._engine.engine import Engine
 from weaviate.batch._engine.item_encoding import Form, beacon_uuids, encode_object, encode_reference
 from weaviate.batch._engine.senders import Sender
@@ -315,8 +316,8 @@ class RowQueue:
         return placed
 
     def _with_advice(self, item: FailedItem) -> FailedItem:
-        """Return a failure with advice, if its reason is a missing or inactive tenant, or the name of a vector."""
-        if cause_of(item.reason) in {Cause.TENANT_NOT_FOUND, Cause.TENANT_NOT_ACTIVE}:
+        """Return a failure with advice, if its reason is its tenant, or the name of a vector."""
+        if cause_of(item.reason) in {Cause.TENANT_NOT_FOUND, Cause.TENANT_NOT_ACTIVE} or is_tenancy_wrong(item.reason):
             return replace(item, reason=with_advice(item.reason))
         if not is_about_vector_names(item.reason):
             return item

@@ -32,7 +32,7 @@ from weaviate._given.typed_objects import read_uuid_of
 from weaviate._objects.expired_objects import ExpiringClass
 from weaviate._objects.tenant_list import TenantPager
 from weaviate._server.catalog import when_loaded
-from weaviate._server.error_texts import is_tenant_missing
+from weaviate._server.error_texts import is_tenancy_wrong, is_tenant_missing
 from weaviate._write import marks, rules
 from weaviate._write.imported_rows import ImportedRow, given_fields, lacking_fields, unreadable
 from weaviate._write.write import Target, Traits
@@ -270,6 +270,8 @@ class StoredRows:
                 raise
             if job.request.if_exists == "replace" or not rows:
                 return None
+            if is_tenancy_wrong(str(error)):  # to replace the objects unseen would fail too
+                raise
             raise unreadable(main.class_name, str(error)) from error
 
     def _properties_in_doubt(self) -> set[str]:
