@@ -321,11 +321,11 @@ class TestAShortSource:
     def run(self, declare, class_name, job):
         """Fill the class with 20 objects, and return a function that syncs it. That returns the number of deletes."""
 
-        def run(rows, scope="all", accept=()):
+        def run(rows, scope="all", accept=(), uuid="doc"):
             batch = run.client.with_options(accept=accept).batch
             if job == "import":
-                return batch.import_objects(rows, class_name, uuid="doc", delete_missing=scope).deleted
-            return batch.update_objects(class_name, rows, uuid="doc", upsert=True, delete_missing=scope).deleted
+                return batch.import_objects(rows, class_name, uuid=uuid, delete_missing=scope).deleted
+            return batch.update_objects(class_name, rows, uuid=uuid, upsert=True, delete_missing=scope).deleted
 
         run.client = declare()
         run.client.batch.import_objects(source(20), class_name, uuid="doc")
@@ -334,7 +334,7 @@ class TestAShortSource:
     def test_is_stored_and_deletes_nothing_until_that_is_accepted(self, run, class_name):
         rows = source(9, d0="new")
 
-        with pytest.raises(WriteRefusedError, match=r'from 20 objects to 9, .*accept=\["mass-delete"\]'):
+        with pytest.raises(WriteRefusedError, match=r'delete 11 of the 20 .*incomplete.*accept=\["mass-delete"\]'):
             run(rows)
 
         texts = column(run.client, class_name, "text")
@@ -344,8 +344,34 @@ class TestAShortSource:
     def test_may_halve_a_class_and_empty_a_small_one_but_for_a_row(self, run):
         assert [run(source(10)), run(source(19)), run(source(1))] == [10, 0, 18]
 
-    def test_may_have_other_keys(self, run):
-        assert run(source(30)[20:]) == 20
+    @pytest.mark.parametrize("container", [list, iter])
+    def test_with_other_keys_is_refused_each_night_until_that_is_accepted(self, run, class_name, container):
+        before, rows = column(run.client, class_name, "text"), source(50)[11:][:9] + source(50)[20:]
+
+        for _ in range(2):
+            with pytest.raises(WriteRefusedError, match=r"11 of the 20 .* key 'd1?\d', .* key 'd20'.*mass-delete"):
+                run(container(rows))
+            assert column(run.client, class_name, "text") == before
+
+        assert run(container(rows), accept=["mass-delete"]) == 11
+        assert_vectors_fit(run.client, class_name)
+
+    def test_with_other_keys_and_a_failed_row_is_refused_after_its_correction_too(self, run, class_name):
+        rows = source(50)[20:]
+
+        for first in rows[0] | {"position": "many"}, rows[0]:
+            with pytest.raises(WriteRefusedError, match="mass-delete"):
+                run([first, *rows[1:]])
+
+        assert len(column(run.client, class_name, "text")) == 20
+
+    def test_may_have_other_uuids_from_a_function_unless_the_class_shrinks(self, run, class_name):
+        def of_text(row):
+            return key_uuid(class_name, row["text"])
+
+        with pytest.raises(WriteRefusedError, match="from 20 objects to 9"):
+            run(source(9), uuid=of_text)
+        assert run(source(30), uuid=of_text) == 20
 
     def test_may_shrink_the_scope_of_a_filter(self, run):
         assert run(source(1), {"path": ["position"], "operator": "GreaterThanEqual", "valueInt": 0}) == 19
@@ -417,7 +443,7 @@ def test_expired_objects_do_not_make_a_source_short(declare, class_name):
     rows = [row | {"ends": f"{2100 if row['position'] < 8 else 2020}-01-01T00:00:00Z"} for row in source(20)]
     client.batch.import_objects(rows, class_name, uuid="doc")
 
-    with pytest.raises(WriteRefusedError, match="from 8 objects to 3"):
+    with pytest.raises(WriteRefusedError, match="delete 5 of the 8 objects"):
         sync(client, class_name, rows[:3])
     sync(client, class_name, rows[:8])
 

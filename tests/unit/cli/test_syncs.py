@@ -74,7 +74,7 @@ class TestDeleteMissing:
 
         refused = command(*SYNC, *job, "--delete-missing", "all")
         assert (refused.status, len(tickets())) == (1, 20)
-        assert "--delete-missing would shrink Ticket from 20 objects to 1" in refused.err
+        assert "--delete-missing would delete 19 of the 20 objects of Ticket" in refused.err
 
         assert command(*SYNC, *job, "--delete-missing", "all", *advised_options(refused)).status == 0
         assert len(tickets()) == 1

@@ -188,6 +188,11 @@ class ImportRequest:
         return self.if_exists == "skip" and callable(self.vector)
 
     @property
+    def keeps_values_of_empty_cells(self) -> bool:
+        """True in an update that is no sync. Imports and syncs make an object match its row."""
+        return self.policy.reads_changes and self.delete_missing is None
+
+    @property
     def has_functions(self) -> bool:
         """True if the user passed a function as `uuid` or as `vector`."""
         return callable(self.uuid) or callable(self.vector)

@@ -7,14 +7,17 @@ While the caller is busy with reading or embedding rows, a lane takes its next t
 
 Lanes overtake each other, so in an upsert a row may arrive before the earlier row that creates its target. Its lane
 then holds it until all earlier rows are finished, and sends it once more.
+
+The new objects of a sync that can go in batches have a lane of their own, which later rows for them take too.
 """
 
 import math
 from collections.abc import Callable, Generator, Iterable, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field
-from typing import Literal, Protocol
+from dataclasses import dataclass, field, replace
+from typing import Protocol
 
+from weaviate._core.uuids import PackedUuids
 from weaviate._gaps.index_ledger import IndexLedger
 from weaviate._objects.kept_vectors import ReadRefusedError
 from weaviate._server.error_texts import is_target_missing
@@ -26,13 +29,14 @@ from weaviate.connect.flow import Flow, Pause, Steps
 from weaviate.exceptions import UnauthorizedException, WeaviateBaseError, WriteRefusedError
 from weaviate.files.import_report import ROW_ERRORS
 from weaviate.files.options.import_request import UpdateArguments
-from weaviate.files.sinks.patches import Change, Patches
+from weaviate.files.sinks.new_objects import NewObjects
+from weaviate.files.sinks.patches import IN_FLIGHT, Change, Failure, Outcome, Patches
 from weaviate.types import JsonObject
-
-type _Outcome = Literal["created", "updated", "unchanged"] | _Failure
 
 _TURN = 50
 """The maximum number of changes that a lane sends in one turn. Four turns per lane may be queued."""
+
+_TURN_OF_BATCHES = 1000
 
 NOT_SENT = "the update stopped before this object was sent"
 
@@ -56,41 +60,21 @@ class Lane:
     """
 
     changes: list[Change] = field(default_factory=list["Change"])
-    outcomes: list[_Outcome] = field(default_factory=list["_Outcome"])
+    outcomes: list[Outcome] = field(default_factory=list["Outcome"])
     is_sending: bool = False
     held: Change | None = None
+    turn: int = _TURN
 
     def hold_if_target_missing(self) -> None:
         """Keep the last change of a turn for a second attempt, if it arrived before the row of its target."""
         last = len(self.outcomes) - 1
         change = self.changes[last]
         outcome = self.outcomes[last]
-        if not isinstance(outcome, _Failure) or change is self.held:
+        if not isinstance(outcome, Failure) or change is self.held:
             return
         if any(is_target_missing(str(outcome.error), uuid) for uuid in change.queued_targets):
             self.held = change
             self.outcomes.pop()
-
-
-@dataclass(frozen=True, slots=True)
-class _Failure:
-    """The reason why a change failed, and the number of attempts.
-
-    `stored` is False if the server did not apply the change, and None if it may have applied it. It is never True.
-    `placeholders` has the values that were stored in place of None, by the first of two patches.
-    """
-
-    error: Exception
-    attempts: int
-    stored: bool | None
-    placeholders: JsonObject | None = None
-
-    @property
-    def reason(self) -> str:
-        """The text of the error. It also names the placeholders that may still be stored."""
-        if not self.placeholders:
-            return str(self.error)
-        return f"{self.error} The object may have {self.placeholders} in place of None. Repeat its update."
 
 
 class ChangeFilter(Protocol):
@@ -119,7 +103,8 @@ class Lanes:
         self.error: BaseException | None = None
         self.is_stopped = False
         self.failed: list[FailedItem] = []
-        self.updated = self.created = 0
+        self.updated = 0
+        self.created = PackedUuids()
         self.written = IndexLedger(patches.target.connection, "the update")
         # With expiring objects, each turn costs a query. Short turns are worth that only for the vectors of `Embed`.
         self.needs_long_turns = False
@@ -130,12 +115,21 @@ class Lanes:
         self._start = start
         self._patience = patience
         self._name = patches.request.class_name
-        self._lanes = [Lane() for _ in range(arguments.parallel)]
+        self._batch_lane = Lane(turn=_TURN_OF_BATCHES)
+        self._lanes = [*(Lane() for _ in range(arguments.parallel)), self._batch_lane]
+        self._in_batch_lane: dict[str, int] = {}  # the number of the last unfinished change of each uuid
         self._last_queued: dict[str, Change] = {}  # the last unfinished change of each uuid in an upsert
         self._pacer = Pacer()
+        settings = replace(arguments.settings, callback=None, consistency_level=arguments.consistency_level)
+        self._new_objects = NewObjects(patches, settings, self._pacer, patience)
         self._waiting = self._waiting_bytes = self._outages = 0
         self._is_reading = True
         self._is_first = True  # the first object is sent alone, because auto-schema may have to add its properties
+
+    @property
+    def has_sent_batches(self) -> bool:
+        """True if some objects went in batches, whose vectors the server does not flush by itself."""
+        return self._new_objects.has_sent
 
     def unfinished(self) -> list[Change]:
         """Return the changes that may not be stored yet."""
@@ -143,7 +137,7 @@ class Lanes:
 
     def refuse(self, change: Change, error: Exception) -> None:
         """Record a change as failed without sending it."""
-        self._fail(change, change.body, _Failure(error, 0, stored=False))
+        self._fail(change, change.body, Failure(error, 0, stored=False))
 
     def end_input(self) -> None:
         """Note that the caller now only waits, so that lanes report each turn."""
@@ -152,23 +146,25 @@ class Lanes:
     def halt(self) -> None:
         """Start no more turns."""
         self.is_stopped = True
+        self._new_objects.stop()
 
     def close(self, held: Iterable[Change]) -> None:
         """Count the changes that are queued or in flight as failed, and the `held` ones, which never came here."""
-        in_flight = _Failure(WeaviateBaseError("the update stopped before the server's response"), 1, stored=None)
-        waiting = _Failure(WeaviateBaseError(NOT_SENT), 0, stored=False)
+        waiting = Failure(WeaviateBaseError(NOT_SENT), 0, stored=False)
         for change in held:
             self._fail(change, change.whole_body, waiting)
         for lane in self._lanes:
             self._count(lane)
             for place, change in enumerate(lane.changes):
                 was_sent = (lane.is_sending and place == 0) or change is lane.held
-                self._fail(change, change.whole_body, in_flight if was_sent else waiting)
+                self._record(change, self._new_objects.outcomes.get(change.number, IN_FLIGHT if was_sent else waiting))
 
     @property
     def is_full(self) -> bool:
         """True if so many changes are queued that the caller must wait for some to be sent before it adds more."""
-        room = 1 if self._is_first else 4 * _TURN * len(self._lanes)
+        room = 1 if self._is_first else 4 * _TURN * self._arguments.parallel
+        if self._batch_lane.changes and not self._is_first:
+            room = max(room, 2 * _TURN_OF_BATCHES)
         return (self._waiting >= room or self._waiting_bytes >= _WAITING_BYTES) and not self.is_stopped
 
     @property
@@ -193,7 +189,12 @@ class Lanes:
 
     def put(self, change: Change) -> None:
         """Queue a change in the lane of its object."""
-        lane = self._lanes[hash(change.body["id"]) % len(self._lanes)]
+        uuid = change.body["id"]
+        if uuid in self._in_batch_lane or self._new_objects.takes(change):
+            self._in_batch_lane[uuid] = change.number
+            lane = self._batch_lane
+        else:
+            lane = self._lanes[hash(uuid) % self._arguments.parallel]
         self.needs_long_turns |= change.expiring is not None and not self._patches.request.given_vectors.embeds
         lane.changes.append(change)
         self._waiting += 1
@@ -208,7 +209,7 @@ class Lanes:
         if self._waits_for_earlier_rows(lane):
             return
         lane.is_sending = True
-        self._start(lane, self._turns(lane.changes[:_TURN], lane.changes, lane.outcomes))
+        self._start(lane, self._turns(lane, lane.changes[: lane.turn], lane.changes, lane.outcomes))
 
     def _waits_for_earlier_rows(self, lane: Lane) -> bool:
         """Return True if the next change of a lane is held, and another lane has not finished an earlier row."""
@@ -217,16 +218,18 @@ class Lanes:
             return False
         return any(other.changes[0].number < change.number for other in self._lanes if other.changes)
 
-    def _turns(self, changes: list[Change], queued: list[Change], outcomes: list[_Outcome]) -> Steps[None]:
+    def _turns(self, lane: Lane, changes: list[Change], queued: list[Change], outcomes: list[Outcome]) -> Steps[None]:
         """Send `changes`, and then more of the growing list `queued` while the caller is in its source or its model."""
         while changes:
+            if lane is self._batch_lane:
+                yield from self._new_objects.send(changes)
             yield from self._turn(changes, outcomes)
             caller_waits = self.is_full or not self._is_reading
-            if caller_waits or self.needs_long_turns or self.is_stopped or isinstance(outcomes[-1], _Failure):
+            if caller_waits or self.needs_long_turns or self.is_stopped or isinstance(outcomes[-1], Failure):
                 return
-            changes = queued[len(outcomes) : len(outcomes) + _TURN]
+            changes = queued[len(outcomes) : len(outcomes) + lane.turn]
 
-    def _turn(self, changes: list[Change], outcomes: list[_Outcome]) -> Steps[None]:
+    def _turn(self, changes: list[Change], outcomes: list[Outcome]) -> Steps[None]:
         """Send the changes in order and append each result to `outcomes`. Stop at the first failure."""
         rate = None if self._arguments.dry_run else self._arguments.settings.objects_per_minute
         if any(change.expiring for change in changes):
@@ -234,19 +237,18 @@ class Lanes:
         if any(change.needs_look_up for change in changes):
             changes = yield from self._connection.steps(self._stored.compare(changes))
         for change in changes:
-            if change.is_unchanged:
-                outcomes.append("unchanged")
-                continue
-            if rate is not None:
-                yield Pause(self._pacer.reserve(60 / rate, self._connection.clock(), math.inf))
-            if self.is_stopped:
-                return
-            outcome = yield from self._send(change)
+            outcome = "unchanged" if change.is_unchanged else self._new_objects.outcomes.get(change.number)
+            if outcome is None:
+                if rate is not None:
+                    yield Pause(self._pacer.reserve(60 / rate, self._connection.clock(), math.inf))
+                if self.is_stopped:
+                    return
+                outcome = yield from self._send(change)
             outcomes.append(outcome)
-            if isinstance(outcome, _Failure):
+            if isinstance(outcome, Failure):
                 return  # the caller decides whether to go on
 
-    def _send(self, change: Change) -> Steps[_Outcome]:
+    def _send(self, change: Change) -> Steps[Outcome]:
         """Send one change, and retry after transient errors.
 
         The connection does not retry PATCH requests in general, but this patch is idempotent.
@@ -265,7 +267,7 @@ class Lanes:
                 flow = self._patches.check(change) if arguments.dry_run else self._patches.apply(change, placeholders)
                 is_created = yield from self._connection.steps(flow)
             except WriteRefusedError as error:
-                return _Failure(error, 0, stored=False)
+                return Failure(error, 0, stored=False)
             except WeaviateBaseError as error:
                 is_doubtful |= may_be_stored(error) or bool(placeholders)
                 if may_land_late(error, self._connection.clock() - started) and not arguments.dry_run:
@@ -273,9 +275,9 @@ class Lanes:
                 should_retry = yield from self._connection.steps(self._patience.wait_after(error, attempts))
                 if not should_retry or self.is_stopped:
                     stored = None if is_doubtful and not arguments.dry_run else False
-                    return _Failure(error, attempt, stored, placeholders)
+                    return Failure(error, attempt, stored, placeholders)
             except ROW_ERRORS as error:
-                return _Failure(error, 0, stored=False)
+                return Failure(error, 0, stored=False)
             else:
                 self._patience.saw_response()
                 return "created" if is_created else "updated"
@@ -312,26 +314,31 @@ class Lanes:
             self._waiting_bytes -= change.size
             if self._last_queued.get(change.body["id"]) is change:
                 del self._last_queued[change.body["id"]]
-            if not isinstance(outcome, _Failure):
-                self.created += outcome == "created"
-                self.updated += outcome == "updated"
-                if outcome != "unchanged":
-                    self._note_written(change)
+            if self._in_batch_lane.get(change.body["id"]) == change.number:
+                del self._in_batch_lane[change.body["id"]]
+            self._record(change, outcome)
+            if not isinstance(outcome, Failure):
                 self._outages = 0
                 continue
-            self._fail(change, change.whole_body, outcome)
             self._outages = 0 if outage_of(outcome.error) is None else self._outages + 1
             is_hopeless = not self._arguments.has_rows and not self.updated and len(self.failed) >= _MOST_REJECTIONS
             if is_hopeless or self._outages >= _MOST_OUTAGES or isinstance(outcome.error, UnauthorizedException):
                 self.stop(self.error or outcome.error)
         return len(done)
 
-    def _note_written(self, change: Change) -> None:
-        if not self._arguments.dry_run:
+    def _record(self, change: Change, outcome: Outcome) -> None:
+        self._new_objects.outcomes.pop(change.number, None)
+        if isinstance(outcome, Failure):
+            self._fail(change, change.whole_body, outcome)
+            return
+        if outcome == "created":
+            self.created.extend([change.body["id"]])
+        self.updated += outcome == "updated"
+        if outcome != "unchanged" and not self._arguments.dry_run:
             uuids = [change.body["id"], *change.own_uuids]
             self.written.note(self._name, change.body.get("tenant"), self._patches.definition, uuids)
 
-    def _fail(self, change: Change, body: JsonObject, failure: _Failure) -> None:
+    def _fail(self, change: Change, body: JsonObject, failure: Failure) -> None:
         item = FailedItem(
             kind="object",
             class_name=self._name,
@@ -349,6 +356,6 @@ class Lanes:
 
     def stop(self, error: BaseException) -> None:
         """Stop sending changes, and keep the error for the report."""
-        self.is_stopped = True
+        self.halt()
         self.error = error
         self._patience.give_up()

@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
 from weaviate._core.definitions import omit, section
 from weaviate._core.objects import ExtraRow, vector_argument, vectors_of
@@ -52,7 +52,7 @@ class Change(NamedTuple):
 
     `needs_look_up` is True until the row is compared with its object. With `may_skip`, that takes the equal values out
     of the patch. `is_unchanged` is True if nothing is left to write. `is_indexed` is True if a check has shown that no
-    index lacks the object.
+    index lacks the object. `is_new` is True if the row of an upsert has neither an object nor an earlier row.
     """
 
     number: int
@@ -74,6 +74,7 @@ class Change(NamedTuple):
     may_skip: bool = False
     is_unchanged: bool = False
     is_indexed: bool = False
+    is_new: bool = False
 
     @property
     def typed(self) -> Model | None:
@@ -103,6 +104,32 @@ class Change(NamedTuple):
         """Raise `ValueError` if an existing object would get less than the program has set."""
         if self.typed and self.patch:
             self.patch.refuse(self.typed)
+
+
+@dataclass(frozen=True, slots=True)
+class Failure:
+    """The reason why a change failed, and the number of attempts.
+
+    `stored` is False if the server did not apply the change, and None if it may have applied it. It is never True.
+    `placeholders` has the values that were stored in place of None, by the first of two patches.
+    """
+
+    error: Exception
+    attempts: int
+    stored: bool | None
+    placeholders: JsonObject | None = None
+
+    @property
+    def reason(self) -> str:
+        """The text of the error. It also names the placeholders that may still be stored."""
+        if not self.placeholders:
+            return str(self.error)
+        return f"{self.error} The object may have {self.placeholders} in place of None. Repeat its update."
+
+
+type Outcome = Literal["created", "updated", "unchanged"] | Failure
+
+IN_FLIGHT = Failure(WeaviateBaseError("the update stopped before the server's response"), 1, stored=None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -181,19 +208,31 @@ class Patches:
 
         For `stored_placeholders`, see `KeptVectors.patch`.
         """
+        if change.is_new and (yield from self._create(change)):
+            return True
         change = yield from self.locate(change)
         change = change._replace(body=(yield from self._checked("bulk patch", change.body, change)))
         if (yield from self._make_room(change)):
             yield from self._check_missing(change.body, Response(404))
         elif (yield from self._patch_if_found(change, stored_placeholders)):
             return False
-        creation = yield from self._checked("create", self.creation(change), change)
+        if (yield from self._create(change)):
+            return True
+        yield from self._patch(change, stored_placeholders)
+        return False
+
+    def _create(self, change: Change) -> Flow[bool]:
+        """Create an object. Return False if another client has created it in the meantime."""
+        creation = yield from self.checked_creation(change)
         try:
             yield from objects.create_object(self.target.connection.apis, creation, self.target.level, change.sent)
-        except ObjectAlreadyExistsException:  # another client has created the object in the meantime
-            yield from self._patch(change, stored_placeholders)
+        except ObjectAlreadyExistsException:
             return False
         return True
+
+    def checked_creation(self, change: Change) -> Flow[JsonObject]:
+        """Return the body that creates the object of a change, after the rules for writes."""
+        return self._checked("create", self.creation(change), change)
 
     def _checked(self, kind: Kind, body: JsonObject, change: Change) -> Flow[JsonObject]:
         given: object = change.typed if change.extra_row is None else change.extra_row

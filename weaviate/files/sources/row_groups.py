@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator
 from datetime import date, datetime
+from math import isnan
 from time import monotonic
 from typing import Any
 from uuid import UUID
@@ -89,13 +90,15 @@ class RowGroups:
     def _plain_copy(self, item: JsonObject) -> JsonObject | None:
         """Return a copy of a dict row, and add its size to the count of buffered bytes in the same pass.
 
-        Returns None if the row has a value that `_copy_of_row` can't copy.
+        Returns None if the row has NaN, or a value that `_copy_of_row` can't copy.
         """
         row = item.copy()
         size = 0
         for name, value in item.items():
             if value.__class__ is str:
                 size += len(value)
+            elif value.__class__ is float and isnan(value):
+                return None
             elif value.__class__ not in _IMMUTABLE:
                 try:
                     row[name] = _copy_of_row(value)

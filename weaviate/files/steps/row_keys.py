@@ -3,7 +3,7 @@
 import re
 from array import array
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
 from typing import Any, NamedTuple
@@ -125,8 +125,20 @@ class RowKeys:
 
     def losses(self, missing: Sequence[str]) -> Flow[list[Loss]]:
         """Return those of the `missing` objects that have the key of a row, and values that it lacks."""
+        return (yield from self._losses((yield from self._rows_of(missing))))
+
+    def with_other_values(self, uuids: Collection[str]) -> Flow[set[str]]:
+        """Return those objects of the rows that have a value which can't come from the source."""
+        columns = frozenset(filter(None, self._job.main.reader.properties.values()))
+        rows: dict[str, _Row] = {}
+        for given, (_, row_uuids) in self._rows.items():
+            with_defaults = given | columns  # a new object also gets the unset fields of a model
+            rows |= {uuid: _Row(uuid, with_defaults) for uuid in row_uuids if uuid in uuids}
+        return {loss.uuid for loss in (yield from self._losses(rows))}
+
+    def _losses(self, rows: Mapping[str, _Row]) -> Flow[list[Loss]]:
+        """Compare objects with `rows`, which has the row of each by the object's uuid."""
         job = self._job
-        rows = yield from self._rows_of(missing)
         expiring = ExpiringClass.of(job.connection, job.main.tenant, job.level, job.request.given_class)
         losses: list[Loss] = []
         for uuids in batched(sorted(rows), SURVEYED_ROWS):

@@ -7,6 +7,7 @@ object, so it can't close a gap in an index. It reports one, as an import does f
 import time
 from collections.abc import Collection, Sequence
 from contextlib import suppress
+from typing import Any
 
 import orjson
 
@@ -46,15 +47,19 @@ class StoredChanges:
 
     A generator may pause for a long time. So its rows are held only if they wait for the model anyway, or in a sync.
     The others go to their lanes at once, and each lane calls `compare` for the changes of its turn.
+    `listed` has the uuids of all stored objects, if a sync has listed them. Other rows then need no lookup.
     """
 
-    def __init__(self, job: JobContext, vectors: Sequence[DeclaredVector], parallel: int) -> None:
+    def __init__(
+        self, job: JobContext, vectors: Sequence[DeclaredVector], parallel: int, listed: Collection[str] | None
+    ) -> None:
         self.held: list[Change] = []
         self.unchanged = 0
         self.earlier = EarlierRows(job.connection)
         self._job = job
         self._vectors = vectors
         self._parallel = parallel
+        self._listed = listed
         self._definition = without_dropped_vectors(job.main.plan.definition or {})
         self._may_skip = may_skip_writes(job)
         self._can_read = bool(properties_by_name(self._definition)) and job.main.may_have_objects
@@ -64,16 +69,31 @@ class StoredChanges:
         self._deadline = 0.0
 
     def marked(self, change: Change) -> Change:
-        """Return the change of a row with `needs_look_up` and `may_skip`. Call this for each row, in their order."""
+        """Return the change of a row with `is_new`, `needs_look_up` and `may_skip`. Call this for each row in order."""
         job = self._job
-        if not self._can_read or job.main.was_empty:
-            return change
         is_repeated = any(self._keys.add([change.body["id"], *change.own_uuids]))
         knows_changes = job.request.uses_own_uuid(change.typed) and not job.request.creates
         if knows_changes or change.own_uuids or (change.patch and change.patch.left_out):
             return change
+        if not is_repeated and self._lacks_object(change):
+            return self._as_new(change)
+        if not self._can_read or job.main.was_empty:
+            return change
         may_skip = self._may_skip and not is_repeated
         return change._replace(needs_look_up=may_skip or bool(self._open_vectors(change)), may_skip=may_skip)
+
+    def _lacks_object(self, change: Change) -> bool:
+        """Return True if the reads at the start of the job have shown that a row has no object."""
+        main = self._job.main
+        if change.body.get("tenant") != main.tenant:  # a typed object may belong to another tenant than the call
+            return False
+        if self._listed is not None:
+            return change.body["id"] not in self._listed
+        return main.was_empty or not main.may_have_objects
+
+    def _as_new(self, change: Change) -> Change:
+        """A lookup does not show an expired object, and only the usual way of an upsert removes it."""
+        return change._replace(is_new=self._job.request.creates and change.expiring is None)
 
     def hold(self, change: Change) -> bool:
         """Keep a marked change for `release`. Return False if it can go on as it is."""
@@ -112,7 +132,9 @@ class StoredChanges:
         is_indexed = yield from self._is_indexed([rows[change.number] for change in skipped])
         if not is_indexed:
             self._note_skipped([change for change in skipped if not change.is_unchanged])
-        return [change._replace(needs_look_up=False, is_indexed=is_indexed) for change in reduced]
+        new = {change.number for change in wanted if change.may_skip and objects.get(change.body["id"]) == {}}
+        compared = [change._replace(needs_look_up=False, is_indexed=is_indexed) for change in reduced]
+        return [self._as_new(change) if change.number in new else change for change in compared]
 
     def _is_indexed(self, rows: Sequence[RowVectors]) -> Flow[bool]:
         """Return True if a count shows that no index lacks these objects. Otherwise the update ends with a search."""
@@ -138,7 +160,7 @@ class StoredChanges:
         return [it for it in self._vectors if it.found_in(given) is None and writes_source(change, it)]
 
     def _read(self, changes: Sequence[Change]) -> Flow[dict[str, JsonObject]]:
-        """Return the objects of these changes by uuid. The change of one that can't be read is simply written."""
+        """Return the objects of these changes by uuid, and {} for a missing one. Leave out what can't be read."""
         from weaviate.files.steps.stored_values import StoredValues  # other updates need no graphql-core
 
         job, definition = self._job, self._definition
@@ -151,10 +173,12 @@ class StoredChanges:
         names &= properties_by_name(definition).keys() - reference_targets(definition).keys()
         needs_vectors = any(vectors_of(change.body) or self._open_vectors(change) for change in changes)
         values = StoredValues(job, names, vectors_by_name(definition) if needs_vectors else (), with_times=True)
+        uuids = {change.body["id"] for change in changes}
         try:
-            found = yield from values.read_most(sorted({change.body["id"] for change in changes}), ())
+            found = yield from values.read_most(sorted(uuids), ())
             objects = omit(found.objects, *found.unclear)
-            return objects | (yield from self._with_references(changes, objects))
+            missing = {uuid: dict[str, Any]() for uuid in uuids - found.unclear}
+            return missing | objects | (yield from self._with_references(changes, objects))
         except WeaviateBaseError as error:
             if not (is_unanswerable(error) or isinstance(error, ClassNotLoadedError)):  # the patch waits for a node
                 raise

@@ -2,7 +2,8 @@
 
 Rows are read as in an import, with these differences:
 
-* None removes a property. An empty cell of a table, and the text that `null=` names, leave the property unchanged.
+* None removes a property, and so does a blank text that the server can't index.
+* An empty cell and the text that `null=` names remove a property in a sync, and otherwise leave it unchanged.
 * An unset field of a pydantic model and an unchanged field of a typed object also leave the property unchanged.
 * A computed field is written only if all fields of its model are set, and the class has a property for it.
 * The key column is written to an existing object only if the class has a property for it. If the rows have an `id`
@@ -29,6 +30,7 @@ from weaviate._core.definitions import (
 from weaviate._core.hints import did_you_mean
 from weaviate._core.objects import EXTRA_KEYS_ADVICE, ColumnVector, ExtraRow, vector_fields, vectors_of
 from weaviate._core.server_faults import harmed_by_blank_texts
+from weaviate._core.tokenization import has_blank_text
 from weaviate._given.computed_fields import computed_columns, takes_computed
 from weaviate._given.object_tenants import check_tenant, tenant_of
 from weaviate._given.typed_checks import check_declared
@@ -39,6 +41,7 @@ from weaviate._objects.expired_objects import ExpiringClass
 from weaviate._objects.kept_vectors import KeptVectors
 from weaviate._server.catalog import ClassLookUp
 from weaviate._server.embed import Embed, single_embeds, text_name, text_names
+from weaviate._write.values import blank_is_none
 from weaviate.files.import_report import ROW_ERRORS, Note
 from weaviate.files.options.given_vectors import text_column
 from weaviate.files.plan.row_reader import RowReader
@@ -48,6 +51,7 @@ from weaviate.files.steps.destination import ReadPart
 from weaviate.files.steps.job_context import JobContext
 from weaviate.files.values.column_names import ALL_NAMED, EXTRA_COLUMN
 from weaviate.files.values.conversions import named_vectors
+from weaviate.files.values.table_cells import empty_cells_in
 from weaviate.types import JsonObject, is_list_or_tuple, is_mapping
 
 
@@ -66,6 +70,7 @@ class Changes:
         """The class, which has no properties if it does not exist. None if the client may not read it."""
         never_blank = harmed_by_blank_texts(definition or {}, job.connection.apis.release)
         self.vectors = KeptVectors(job.request.class_name, self.definition, never_blank)
+        self._blank_is_none = blank_is_none(job.target_of(job.main), definition)
 
     def of_part(self, read: ReadPart) -> list[Change]:
         """Return a change for each row. The change for an invalid row has `error` set."""
@@ -119,10 +124,13 @@ class Changes:
                 self._refuse_late_change()
             return self._of_typed(number, sent, uuid, vector, tenant)
         values = detached(values)
+        blanks = self._blanks_in(values)
         references = {name: _beacons(name, it) for name, it in values.items() if self._is_reference(read, name, it)}
         uuid = get_valid_uuid(uuid)
         creation = objects.object_body(values | references, request.class_name, uuid, _plain_vector(vector), tenant)
-        properties, vectors = self._patch_values(read, position, item, creation)
+        if blanks:
+            creation["properties"] = omit(creation["properties"], *blanks)
+        properties, vectors = self._patch_values(read, position, item, creation, blanks)
         extra_names = list(section(read.part.rows[position], EXTRA_COLUMN))
         self._check_names(omit(properties, *extra_names), is_closed=self._main.plan.is_closed)
         check_declared(model, properties, is_update=True)
@@ -157,9 +165,8 @@ class Changes:
         body, patch = objects.typed_update_body(typed, request.class_name, uuid, _plain_vector(vector), tenant)
         if not request.creates:  # an upsert may create the whole object, which only its response shows
             patch.refuse(typed)
-        change = Change(
-            number, self._without_null_texts(body), patch.references, sent, own_uuids=own_uuids, patch=patch
-        )
+        body |= {"properties": self._typed_patch(body["properties"])}
+        change = Change(number, body, patch.references, sent, own_uuids=own_uuids, patch=patch)
         self._check_names(change.whole_body["properties"], is_closed=request.is_strict)
         check_declared(type(typed), body["properties"], is_update=True)
         return change
@@ -173,7 +180,7 @@ class Changes:
         return uuid_of(item) if knows_uuid(item) else ""
 
     def _patch_values(
-        self, read: ReadPart, position: int, item: Any, creation: JsonObject
+        self, read: ReadPart, position: int, item: Any, creation: JsonObject, blanks: list[str]
     ) -> tuple[JsonObject, JsonObject]:
         """Return the properties and the vectors that a row writes to an existing object.
 
@@ -183,10 +190,11 @@ class Changes:
         row: JsonObject = read.part.rows[position]
         computed, unset = self._columns_of_model(item, row)
         places = {name: place for name, place in reader.properties.items() if place and name in row}
-        removed = dict.fromkeys(read.removed_properties(position))
+        removed = dict.fromkeys([*read.removed_properties(position), *blanks])
         plan = read.destination.plan
         keys = (name for name in places if plan.columns[name].is_key)
-        only_created = {name for name in keys if places[name] not in self._known or plan.names.is_spare_id(name)}
+        known = plan.properties if plan.creates_class else self._known
+        only_created = {name for name in keys if places[name] not in known or plan.names.is_spare_id(name)}
         only_created |= {name for name in places.keys() & computed if not self._takes_computed(places[name])}
         skipped = [place for name, place in places.items() if name in unset or name in only_created]
         properties = omit(removed | creation["properties"], *skipped)
@@ -235,10 +243,21 @@ class Changes:
         given |= {name for name in request.options.get("rename") or () if request.in_python.get(name) in given}
         return {name for name in row if name in given or name.partition(".")[0] in given}
 
-    def _without_null_texts(self, body: JsonObject) -> JsonObject:
-        """Return a body without the values that `null=` names. Typed objects need this: they are not read as rows."""
+    def _typed_patch(self, values: JsonObject) -> JsonObject:
+        """Return the changes of a typed object as the patch of a row has them. Such an object is not read as a row."""
+        missing = self._missing_in(values)
+        if self._request.keeps_values_of_empty_cells:
+            return omit(values | dict.fromkeys(self._blanks_in(values)), *missing)
+        return values | dict.fromkeys([*self._blanks_in(values), *missing])
+
+    def _missing_in(self, values: JsonObject) -> list[str]:
+        """Return the properties that have NaN, or the text that `null=` names."""
         is_null = self._main.plan.edits.is_null
-        return body | {"properties": {name: value for name, value in body["properties"].items() if not is_null(value)}}
+        return [*empty_cells_in(values), *(name for name, value in values.items() if is_null(value))]
+
+    def _blanks_in(self, values: JsonObject) -> list[str]:
+        """Return the properties with a blank text that counts as None."""
+        return [name for name in self._blank_is_none if isinstance(it := values.get(name), str) and has_blank_text(it)]
 
     def _is_reference(self, read: ReadPart, name: str, value: Any) -> bool:
         """Return True if a value is a list of cross-references.
@@ -273,7 +292,10 @@ class Changes:
 
     def creation(self, change: Change) -> JsonObject:
         """Return the body that an upsert sends if the object is missing. Unlike the patch, it may have defaults."""
-        body = self._without_null_texts(_creation_body(change, self._definition or {}, self.vectors))
+        body = _creation_body(change, self._definition or {}, self.vectors)
+        if change.typed:
+            values = body["properties"]
+            body |= {"properties": omit(values, *self._missing_in(values), *self._blanks_in(values))}
         check_declared(model_of(change.typed, self._request.given_class), body["properties"])
         if self._request.is_strict:
             extra_names = change.extra_row.extra_names if change.extra_row else ()

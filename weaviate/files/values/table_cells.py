@@ -17,6 +17,7 @@ from weaviate.types import JsonObject, is_list_or_tuple, is_object
 PLAIN_TYPES = frozenset({str, int, float, bool, NoneType})
 """Values of these types are sent as they are."""
 
+_NEVER_EMPTY = frozenset({str, int, bool, NoneType, list, dict})
 _DATABASE_TYPES = (Decimal, bytes, bytearray, memoryview)
 _UUID_BYTES = 16
 _BEACON = "weaviate://"
@@ -80,6 +81,20 @@ def fits_property(kind: Any, definition: JsonObject) -> bool:
         return bool(types.is_integer(kind))
     expected = {"number": float, "boolean": bool, "date": datetime}.get(data_type, NoneType)
     return type(example) is expected
+
+
+def is_empty_cell(value: Any) -> bool:
+    """Return True for the values by which tables show an empty cell: NaN, NaT and NA."""
+    if isinstance(value, Decimal):
+        return value.is_nan()
+    if isinstance(value, (float, datetime)) or getattr(value, "shape", None) == ():
+        return bool(value != value)  # noqa: PLR0124 - NaN and NaT are unequal to themselves
+    return value.__class__.__name__ == "NAType"
+
+
+def empty_cells_in(row: JsonObject) -> list[str]:
+    """Return the keys of a row that have NaN, NaT or NA."""
+    return [name for name, value in row.items() if value.__class__ not in _NEVER_EMPTY and is_empty_cell(value)]
 
 
 def pandas_values(column: Any) -> list[Any]:
