@@ -363,13 +363,48 @@ is_configuring.wait()
 fork()
 """
 
+FORK_WHILE_A_LIBRARY_IMPORTS_UNDER_ITS_LOCK = """
+is_in_client, has_lock, is_forking = threading.Event(), threading.Event(), threading.Event()
+lock = threading.Lock()
+os.register_at_fork(before=lock.acquire, after_in_parent=lock.release)  # as loguru does for each sink
+os.register_at_fork(before=is_forking.set)
+
+def model(texts):
+    is_in_client.set()
+    threading.Event().wait()
+
+def sink():
+    with lock:
+        has_lock.set()
+        is_forking.wait()
+        import colorsys
+
+client = weaviate.Client(":memory:", vectorizer=model)
+threading.Thread(target=client.data_object.create, args=[{"text": "sea"}, "Note"], daemon=True).start()
+is_in_client.wait()
+threading.Thread(target=sink).start()
+has_lock.wait()
+fork()
+os._exit(0)  # the model never returns
+"""
+
 
 @pytest.mark.stress
 @forks
 @pytest.mark.parametrize(
     "program",
-    [FORK_IN_A_FUNCTION, FORK_IN_AN_IMPORT_HOOK, FORK_WHILE_LOGGING_IS_CONFIGURED],
-    ids=["it frees the caller's variables", "in an import hook", "while logging is configured"],
+    [
+        FORK_IN_A_FUNCTION,
+        FORK_IN_AN_IMPORT_HOOK,
+        FORK_WHILE_LOGGING_IS_CONFIGURED,
+        FORK_WHILE_A_LIBRARY_IMPORTS_UNDER_ITS_LOCK,
+    ],
+    ids=[
+        "it frees the caller's variables",
+        "in an import hook",
+        "while logging is configured",
+        "beside a library's lock",
+    ],
 )
 def test_a_client_does_not_disturb_a_fork(program):
     done = run_python("-c", FORKS + program)
