@@ -116,6 +116,21 @@ def test_a_small_delete_takes_two_queries_to_confirm_its_matches():
     assert kinds == [*limit, "GET /schema/{className}", *comparison, *confirmation, *deletion]
 
 
+@pytest.mark.parametrize("job", ["delete", "update"])
+def test_a_write_in_a_tenant_asks_only_for_the_status_of_its_shard(job):
+    node = Node("tenant")
+    batch = node.client.with_options(tenant=node.tenant).batch
+
+    if job == "delete":
+        batch.delete_objects(CLASS, FIRST)
+    else:
+        batch.update_objects(CLASS, {"title": "Old"}, where=FIRST)
+
+    listed = {each.target for each in node.requests if each.target.startswith("/v1/nodes/")}
+    assert listed == {f"/v1/nodes/{CLASS}?output=verbose&shardName={node.tenant}"}
+    assert node.objects().get(ONE) != BEFORE[ONE]
+
+
 def test_a_delete_waits_for_a_replica_that_is_listed_but_does_not_answer_yet():
     node = Node()
 
