@@ -55,9 +55,7 @@ def local_server():
         yield server.url
 
 
-@pytest.mark.filterwarnings(
-    "ignore:.* not stored", "ignore::DeprecationWarning", "ignore:The maximum number of concurrent"
-)
+@pytest.mark.filterwarnings("ignore::DeprecationWarning", "ignore:The maximum number of concurrent")
 @pytest.mark.parametrize("page", [with_marks(page) for page in PAGES if any(blocks(page))], ids=lambda path: path.name)
 def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, tmp_path, monkeypatch, capsys, caplog):
     caplog.set_level(logging.WARNING, "weaviate")  # a page may change it, and the fixture resets it

@@ -16,7 +16,6 @@ import logging
 import sys
 import threading
 import time
-import warnings
 from contextlib import contextmanager, suppress
 from itertools import cycle, islice
 
@@ -221,7 +220,6 @@ def main():
     parser.add_argument("--level", default="ALL")
     parser.add_argument("--async-indexing", action="store_true")
     args = parser.parse_args()
-    warnings.filterwarnings("ignore", ".*were not (stored|updated)")
     logging.getLogger("weaviate").setLevel(logging.ERROR)
     settings = {"ASYNC_INDEXING": str(args.async_indexing).lower()}
     with server_or_cluster(args.version, settings, three_nodes=args.three_nodes) as url:

@@ -460,7 +460,6 @@ def test_a_closed_export_waits_no_longer():
     assert len(node.clock.slept) == 1
 
 
-@pytest.mark.filterwarnings("ignore:.*were not updated")
 def test_what_is_really_missing_takes_no_wait():
     node = Node(1)
 

@@ -74,9 +74,10 @@ def test_the_deepest_filter_can_be_sent_as_graphql_and_as_json(client):
 def test_a_deep_object(client, depth):
     with pytest.raises((UnexpectedStatusCodeException, ValueError), match="nested too deeply"):
         client.data_object.create(deep_object(depth), "Deep")
-    with pytest.warns(UserWarning, match="1 of 2 objects were not stored.*nested too deeply"):
-        client.batch.import_objects([deep_object(depth), {"title": "Tides"}], "Deep", raise_on_error=False)
+    result = client.batch.import_objects([deep_object(depth), {"title": "Tides"}], "Deep", raise_on_error=False)
 
+    assert (result.read, len(result.failed)) == (2, 1)
+    assert "nested too deeply" in result.failed[0].reason
     assert [item["properties"] for item in client.data_object.iterate("Deep")] == [{"title": "Tides"}]
     assert [item["name"] for item in client.schema.get()["classes"][0]["properties"]] == ["title"]
 
@@ -86,8 +87,10 @@ def test_deep_lists_fail_only_their_own_object(client):
     for _ in range(252):
         lists = [lists]
 
-    with pytest.warns(UserWarning, match="1 of 2 objects were not stored.*no list inside a list"):
-        client.batch.import_objects([{"a": lists}, {"title": "Tides"}], "Deep", raise_on_error=False)
+    result = client.batch.import_objects([{"a": lists}, {"title": "Tides"}], "Deep", raise_on_error=False)
+
+    assert (result.read, len(result.failed)) == (2, 1)
+    assert "no list inside a list" in result.failed[0].reason
 
 
 @pytest.mark.parametrize("item", [deep_object(125), deep_object(125, lambda item: [item])], ids=["objects", "lists"])

@@ -1,6 +1,7 @@
 """The requests by which imports and migrations add references whose targets were missing, and their interruptions."""
 
 import json
+import re
 from dataclasses import replace
 from uuid import UUID
 
@@ -75,9 +76,9 @@ def test_a_later_target_takes_one_request_and_no_second_embedding(has_index, met
 def test_a_row_whose_references_are_refused_fails_with_them():
     client = client_with_pages(ScriptedLocalMode(answers={"/references/parent": FORBIDDEN}))
 
-    with pytest.warns(UserWarning, match="stored without its references, because the server refused them"):
-        result = client.batch.import_objects([child(TWO), ROOT], "Page", uuid="id", raise_on_error=False)
+    result = client.batch.import_objects([child(TWO), ROOT], "Page", uuid="id", raise_on_error=False)
 
+    assert "stored without its references, because the server refused them" in result.failed[0].reason
     (failed,) = result.failed
     assert (result.stored, failed.index, failed.stored) == (1, 0, None)
     assert failed.object["parent"] == [{"beacon": f"weaviate://localhost/Page/{TWO}"}]
@@ -105,9 +106,9 @@ def test_a_row_fails_if_the_server_refuses_one_of_its_references_to_missing_obje
 
     client = client_with_pages(ScriptedLocalMode(refuse_the_last))
 
-    with pytest.warns(UserWarning, match="stored without its references.*the disk is full"):
-        result = client.batch.import_objects([child(TWO, DELETED), ROOT], "Page", uuid="id", raise_on_error=False)
+    result = client.batch.import_objects([child(TWO, DELETED), ROOT], "Page", uuid="id", raise_on_error=False)
 
+    assert re.search("stored without its references.*the disk is full", result.failed[0].reason)
     assert (result.stored, [item.uuid for item in result.failed]) == (1, [ONE])
 
 
@@ -116,11 +117,9 @@ def test_a_reference_that_a_tenant_refuses_over_rest_fails_its_row():
     client.schema.add_class_tenants("Page", [weaviate.Tenant("ada")])
     client.batch.configure(callback=lambda _results: None)  # a callback needs the results of the REST API
 
-    with pytest.warns(UserWarning, match="stored without a reference"):
-        result = client.batch.import_objects(
-            [child(DELETED), ROOT], "Page", uuid="id", tenant="ada", raise_on_error=False
-        )
+    result = client.batch.import_objects([child(DELETED), ROOT], "Page", uuid="id", tenant="ada", raise_on_error=False)
 
+    assert "stored without a reference" in result.failed[0].reason
     assert (result.stored, [item.uuid for item in result.failed]) == (1, [ONE])
 
 
@@ -129,10 +128,9 @@ def test_a_missing_target_in_another_class_still_fails_its_row():
     client.schema.create_class({"class": "Site"})
     client.schema.property.create("Page", prop("site", "Site"))
 
-    with pytest.warns(UserWarning, match="not stored"):
-        result = client.batch.import_objects(
-            [child(TWO) | {"site": [DELETED]}, ROOT], "Page", uuid="id", raise_on_error=False
-        )
+    result = client.batch.import_objects(
+        [child(TWO) | {"site": [DELETED]}, ROOT], "Page", uuid="id", raise_on_error=False
+    )
 
     (failed,) = result.failed
     assert (result.stored, failed.stored) == (1, False)

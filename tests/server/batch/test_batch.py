@@ -341,10 +341,10 @@ def test_waiting_covers_the_vectors_of_an_upsert_and_skips_a_deleted_class(serve
 
 @pytest.mark.same_on_all_versions
 def test_an_import_can_be_run_again(client, articles):
-    rows = [{"number": number, "embedding": [number, 1]} for number in range(57)] + [{"number": float("nan")}]
+    rows = [{"number": number, "embedding": [number, 1]} for number in range(57)] + [{"number": float("inf")}]
 
     for _ in range(2):
-        with pytest.raises(BatchError, match=r"properties\.number: nan") as raised:
+        with pytest.raises(BatchError, match=r"properties\.number: inf") as raised:
             client.batch.import_objects(
                 rows, articles, uuid="content", vector=lambda row: row.get("embedding"), progress=False
             )

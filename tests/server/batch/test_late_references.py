@@ -151,9 +151,9 @@ def test_a_tenant_gets_the_references_whose_targets_exist(client, make_pages):
     name = make_pages(multiTenancyConfig={"enabled": True})
     client.schema.add_class_tenants(name, [weaviate.Tenant("ada")])
 
-    with pytest.warns(UserWarning, match="stored without a reference"):
-        result = client.batch.import_objects(rows(name), name, uuid="id", tenant="ada", raise_on_error=False)
+    result = client.batch.import_objects(rows(name), name, uuid="id", tenant="ada", raise_on_error=False)
 
+    assert "stored without a reference" in result.failed[0].reason
     assert [item.object["n"] for item in result.failed] == [5, 6]
     assert parents(client, name, "ada") == PARENTS | {5: [], 6: [6, 1]}
     assert_right_answers(client, name, {"null": [1, 5], "none": [1, 5]}, "ada")

@@ -35,8 +35,9 @@ def test_objects_references_and_deletes_are_counted_as_they_happened(client, mak
     client.batch.import_objects(rows(0), name)
     close_a_shard(client, name)
 
-    with pytest.warns(UserWarning, match="objects were not stored.*read-only"):
-        imported = client.batch.import_objects(rows(1), name, raise_on_error=False)
+    imported = client.batch.import_objects(rows(1), name, raise_on_error=False)
+
+    assert "read-only" in imported.failed[0].reason
     changed = having(client, name, lambda properties: properties["n"] == 1)
     client.batch.configure(batch_size=None)
     for uuid in IDS:

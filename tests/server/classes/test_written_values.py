@@ -194,9 +194,9 @@ def test_a_wrong_reference_fails_only_its_row_of_an_import(client, shop):
     client.batch.configure(raise_on_error=False, callback=None)
     targets = shop.Product.ref(UUID), shop.Maker(name="never written"), shop.maker
 
-    with pytest.warns(UserWarning, match="2 of 3"):
-        result = client.batch.import_objects([{"made_by": [each]} for each in targets], shop.Product)
+    result = client.batch.import_objects([{"made_by": [each]} for each in targets], shop.Product)
 
+    assert (result.read, len(result.failed)) == (3, 2)
     assert result.stored == 1
     assert "leads to" in result.failed[0].reason
     assert "write it first" in result.failed[1].reason

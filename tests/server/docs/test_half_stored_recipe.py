@@ -91,7 +91,6 @@ def vector_of(n):
     return [random.random() - 0.5 for _ in range(16)]
 
 
-@pytest.mark.filterwarnings("ignore:.*were not stored")
 @pytest.mark.parametrize("tenant", [None, "anna"])
 @pytest.mark.parametrize("version", since("1.37", usually=["1.39"]))
 def test_the_recipe_repairs_what_a_second_write_does_not(server, version, tenant):

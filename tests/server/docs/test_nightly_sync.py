@@ -228,7 +228,6 @@ def test_after_the_model_has_failed_halfway_the_next_night_pays_only_for_the_res
 
 
 @on(NEWEST)
-@pytest.mark.filterwarnings("ignore:.* not stored")
 @pytest.mark.parametrize("wednesday", [TUESDAY, MONDAY], ids=["changes stay", "changes are undone"])
 def test_a_night_can_end_after_any_write(project, wednesday):
     for writes in range(20):

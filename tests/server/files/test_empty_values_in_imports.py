@@ -68,7 +68,7 @@ def test_blank_coordinates_fail_alone_and_leave_the_others_numbers(client, make_
     place = {"latitude": 47.25, "longitude": 9.5}
     rows = [{"place": {"latitude": "", "longitude": ""}}, {"place": place}]
 
-    with pytest.warns(UserWarning, match="1 of 2 objects were not stored"):
-        client.batch.import_objects(rows, name, raise_on_error=False)
+    result = client.batch.import_objects(rows, name, raise_on_error=False)
 
+    assert (result.read, len(result.failed)) == (2, 1)
     assert [item["properties"] for item in client.data_object.iterate(name)] == [{"place": place}]

@@ -5,7 +5,6 @@ from uuid import uuid4
 import pytest
 
 from weaviate import Tenant
-from weaviate.warnings import WeaviateWarning
 
 pytestmark = [
     pytest.mark.same_on_all_versions,
@@ -52,7 +51,7 @@ def test_an_existing_class_gets_no_misspelled_tenant(client, make_class, row):
     name = make_class(multiTenancyConfig={"enabled": True})
     client.schema.add_class_tenants(name, [Tenant("ada")])
 
-    with pytest.warns(WeaviateWarning, match="1 of 1 objects were not stored"):
-        client.batch.import_objects([row], name, tenant="adda", raise_on_error=False)
+    result = client.batch.import_objects([row], name, tenant="adda", raise_on_error=False)
 
+    assert (result.read, len(result.failed)) == (1, 1)
     assert [tenant.name for tenant in client.schema.get_class_tenants(name)] == ["ada"]

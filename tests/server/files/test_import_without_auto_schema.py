@@ -23,16 +23,16 @@ def test_rows_create_nothing(strict, classes):
         strict.schema.create_class(definition)
     before = strict.schema.get()
 
-    with pytest.warns(UserWarning, match="1 of 1 objects were not stored"):
-        strict.batch.import_objects([{"title": "Tides", "hash": CHECKSUM}], "Book", raise_on_error=False)
+    result = strict.batch.import_objects([{"title": "Tides", "hash": CHECKSUM}], "Book", raise_on_error=False)
 
+    assert (result.read, len(result.failed)) == (1, 1)
     assert strict.schema.get() == before
 
 
 def test_a_tenant_creates_no_class(strict):
-    with pytest.warns(UserWarning, match="1 of 1 objects were not stored"):
-        strict.batch.import_objects([{"title": "Tides"}], "Book", tenant="ada", raise_on_error=False)
+    result = strict.batch.import_objects([{"title": "Tides"}], "Book", tenant="ada", raise_on_error=False)
 
+    assert (result.read, len(result.failed)) == (1, 1)
     assert not strict.schema.exists("Book")
 
 

@@ -114,9 +114,9 @@ def test_an_upsert_and_an_import_that_skips_create_their_tenants(client, make_cl
 def test_each_row_that_fails_is_named(client, name):
     rows = [{"id": A, "number": "many"}, {"id": B, "number": None}, {"id": C, "number": 3}, {"number": 4}]
 
-    with pytest.warns(UserWarning, match=f"3 of 4 objects were not updated.*{A}"):
-        result = client.batch.update_objects(name, rows, raise_on_error=False)
+    result = client.batch.update_objects(name, rows, raise_on_error=False)
 
+    assert result.matches == 4
     assert [(each.index, each.uuid, each.stored) for each in result.failed] == [
         (0, A, False),
         (2, C, False),

@@ -706,7 +706,6 @@ def test_the_shards_of_a_class_with_an_inactive_tenant(client, make_class, check
     check(SHARDS_WITH_INACTIVE_TENANT, lists_the_active_shard, right=True)
 
 
-@pytest.mark.filterwarnings("ignore:.*not stored")
 def test_a_rejected_reference_of_a_batch_leaves_its_unknown_property_until_a_replace(client, make_class, back_end):
     name = make_class(prop("n", "int"))
     for n in 0, 1:

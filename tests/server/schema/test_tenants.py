@@ -207,8 +207,7 @@ def test_an_import_says_how_to_add_or_activate_its_tenant(client, shared):
     client.batch.configure(raise_on_error=False, callback=None)
 
     for tenant, advice in ("ada", "schema.add_class_tenants"), ("bob", "status to HOT"):
-        with pytest.warns(UserWarning, match=advice):
-            result = client.batch.import_objects([{"title": "tea"}], shared, tenant=tenant)
+        result = client.batch.import_objects([{"title": "tea"}], shared, tenant=tenant)
         assert advice in result.failed[0].reason
 
     client.batch.configure(raise_on_error=True, callback=None)

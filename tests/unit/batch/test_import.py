@@ -2,6 +2,7 @@
 
 import dataclasses
 import io
+import re
 import sys
 from datetime import datetime, timedelta, timezone
 from fractions import Fraction
@@ -98,11 +99,10 @@ def test_uuids_of_the_content_stay_the_same(server, batch):
 def test_refused_objects_were_never_sent(batch):
     rows = [{"n": 1}, {"price": Fraction(99, 10)}, Row({1}), {"n": 2}]
 
-    with pytest.warns(UserWarning, match="^2 of 4 objects"):
-        result = batch.import_objects(rows, "Book", raise_on_error=False)
-    with pytest.warns(UserWarning, match="^4 of 4 objects"):
-        rejected = batch.import_objects([{"n": 1}] * 4, "Nowhere", raise_on_error=False)
+    result = batch.import_objects(rows, "Book", raise_on_error=False)
+    rejected = batch.import_objects([{"n": 1}] * 4, "Nowhere", raise_on_error=False)
 
+    assert [(each.read, len(each.failed)) for each in (result, rejected)] == [(4, 2), (4, 4)]
     assert [(item.index, item.object) for item in result.refused] == [(1, rows[1]), (2, rows[2])]
     assert "Fraction" in result.refused[0].reason
     assert result.refused[0].message == result.refused[0].reason
@@ -116,21 +116,18 @@ def test_one_dict_is_not_a_list_of_objects(batch):
 
 def test_objects_that_can_t_be_sent_are_reported_like_rejected_ones(batch):
     batch.configure(callback=None)
-    rows = [{"n": 1}, {"price": Fraction(99, 10)}, {"made": NOON}, 5, {"price": float("nan")}]
+    rows = [{"n": 1}, {"price": Fraction(99, 10)}, {"made": NOON}, 5, {"price": float("inf")}]
 
-    with pytest.warns(UserWarning, match=r"^4 of 5 objects were not stored.*See result\.failed$") as caught:
-        result = batch.import_objects(rows, "Book", uuid=lambda row: ID, progress=False, raise_on_error=False)
-    with pytest.warns(UserWarning, match=f"^2 of 2 objects were not stored, first: .* {LOST}"):
-        rejected = batch.import_objects(rows[:1] * 2, "Nowhere", raise_on_error=False)
+    result = batch.import_objects(rows, "Book", uuid=lambda row: ID, progress=False, raise_on_error=False)
+    rejected = batch.import_objects(rows[:1] * 2, "Nowhere", raise_on_error=False)
 
+    assert (rejected.read, LOST in rejected.failed[0].reason) == (2, True)
     assert (result.read, result.stored, result.number_errors) == (5, 1, 4)
     assert [item.item["properties"] for item in result.failed] == rows[1:]
     assert result.failed[0].reason.startswith("objects[1] can't be sent: TypeError: properties.price: ")
     assert [item.item["properties"] for item in rejected.failed] == rows[:1] * 2
-    assert [warning.filename for warning in caught] == [__file__]
 
 
-@pytest.mark.filterwarnings("ignore:3 of 3 objects were not stored")
 def test_a_failed_object_has_the_number_of_its_row(batch):
     rows = [{"n": 0}, {"n": Fraction(1)}, {"n": 2}]
 
@@ -143,9 +140,9 @@ def test_a_failed_object_has_the_number_of_its_row(batch):
 def test_a_misspelled_column_is_reported(server, batch, argument):
     rows = [{"title": "a", "embedding": [1, 2]}] * 3
 
-    with pytest.warns(UserWarning, match=f"3 of 3 objects.*{argument}='embeding' is not a key.*title, embedding"):
-        result = batch.import_objects(rows, "Book", raise_on_error=False, **{argument: "embeding"})
+    result = batch.import_objects(rows, "Book", raise_on_error=False, **{argument: "embeding"})
 
+    assert re.search(f"{argument}='embeding' is not a key.*title, embedding", result.failed[0].reason)
     assert (result.stored, len(result.failed), server.batches) == (0, 3, [])
 
 

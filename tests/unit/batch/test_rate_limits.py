@@ -12,7 +12,6 @@ from weaviate.config import Retry
 ID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 PROVIDER = "connection to Cohere failed with status: "
 LIMIT = f"{PROVIDER}429 error: slow down"
-pytestmark = pytest.mark.filterwarnings("ignore:.*were not stored")
 
 
 class Limited(FaultServer):

@@ -58,7 +58,6 @@ def test_a_request_ends_between_two_lists_so_that_workers_need_not_wait_for_each
 @pytest.mark.parametrize(
     ("reason", "stored"), [("invalid cref: determine shard: tenant not found", 2), ("invalid cref: no beacon", 0)]
 )
-@pytest.mark.filterwarnings("ignore:2 of 2 objects were not stored")
 def test_rows_whose_references_were_checked_before_their_tenant_was_created_are_sent_again(reason, stored):
     first, second = map(generate_uuid5, range(2))
     batches = count()

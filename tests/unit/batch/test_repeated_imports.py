@@ -133,9 +133,9 @@ def test_an_island_with_objects_of_other_requests_is_left_to_repair_index_which_
     client = server.client()
     client.batch.configure(batch_size=10, dynamic=False)
 
-    with pytest.warns(UserWarning, match="2 of 20 objects were not stored"):
-        result = client.batch.import_objects(note_rows(20), "Note", raise_on_error=False)
+    result = client.batch.import_objects(note_rows(20), "Note", raise_on_error=False)
 
+    assert result.read == 20
     assert [(each.uuid, ADVICE in each.reason) for each in result.failed] == [(uid(12), True), (uid(19), True)]
     assert server.reindexed == []
     client.schema.repair_index("Note")
@@ -157,9 +157,9 @@ def test_an_island_within_one_request_is_written_anew():
 def test_a_first_row_with_a_vector_of_the_wrong_length_does_not_hide_a_gap(killed):
     wrong = {"id": uid(50), "number": 50, "vector": [1.0]}
 
-    with pytest.warns(UserWarning, match="1 of 11"):
-        killed.client().batch.import_objects([wrong, *SMALL], "Note", raise_on_error=False)
+    result = killed.client().batch.import_objects([wrong, *SMALL], "Note", raise_on_error=False)
 
+    assert (result.read, len(result.failed)) == (11, 1)
     assert killed.gaps == set()
 
 

@@ -214,18 +214,18 @@ def test_a_bad_value_fails_only_its_row(server):
     table = pa.table(
         {
             "key": [ID, "7", ID, ID, ID],
-            "price": [1.5, 2.5, float("nan"), 3.5, 4.5],
+            "price": [1.5, 2.5, float("inf"), 3.5, 4.5],
             "made": pa.array([0, 0, 0, 10**12, 0], pa.timestamp("s")),
             "embedding": [[0.5], [0.5], [0.5], [0.5], [float("nan")]],
         }
     )
 
-    with pytest.warns(UserWarning, match="^4 of 5 objects were not stored"):
-        result = batch_on(server).import_objects(table, "Article", uuid="key", vector="embedding", raise_on_error=False)
+    result = batch_on(server).import_objects(table, "Article", uuid="key", vector="embedding", raise_on_error=False)
 
+    assert result.read == 5
     assert [(failed.uuid, failed.reason.partition(": ")[2]) for failed in result.failed] == [
         ("", "ValueError: '7' is not a uuid, a beacon or the URL of an object: generate_uuid5 makes one from a key"),
-        (ID, "ValueError: properties.price: nan can't be encoded as JSON"),
+        (ID, "ValueError: properties.price: inf can't be encoded as JSON"),
         (ID, "TypeError: properties.made: date value out of range"),
         (ID, "ValueError: vector[0] is nan, a vector must hold finite numbers of 32 bits"),
     ]

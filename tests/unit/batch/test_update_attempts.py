@@ -11,8 +11,6 @@ from tests.unit.batch.fault_server import batch_on
 from weaviate import Retry
 from weaviate.exceptions import UnauthorizedException, WeaviateConnectionError
 
-pytestmark = pytest.mark.filterwarnings("ignore:.*not (be )?updated")
-
 ARTICLES = [ONE, TWO, THREE, uid(4), uid(5)]
 RATE_LIMIT = answer(500, b"merge and vectorize: failed with status: 429")
 

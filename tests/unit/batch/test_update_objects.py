@@ -101,11 +101,11 @@ def test_results_of_a_query_and_the_set_fields_of_models_are_rows(client):
 def test_a_reference_that_is_no_beacon_is_explained_and_its_row_changes_nothing(client):
     client.schema.property.create("Article", {"name": "parent", "dataType": ["Article"]})
 
-    with pytest.warns(UserWarning, match="in parent is not a beacon"):
-        result = client.batch.update_objects(
-            "Article", [{"id": A, "title": "new", "parent": [{"title": "b"}]}], raise_on_error=False
-        )
+    result = client.batch.update_objects(
+        "Article", [{"id": A, "title": "new", "parent": [{"title": "b"}]}], raise_on_error=False
+    )
 
+    assert "in parent is not a beacon" in result.failed[0].reason
     assert (result.failed[0].stored, values(client)) == (False, ["a", "b"])
 
 
@@ -127,9 +127,9 @@ def test_an_upsert_creates_a_typed_object_whole_and_never_from_a_part(client):
     whole.title = part.title = "new"
     client.batch.delete_objects("Article", ANY_TITLE)
 
-    with pytest.warns(UserWarning, match=f"{B}.*only what a query selected"):
-        client.batch.update_objects(Article, [whole, part], upsert=True, raise_on_error=False)
+    result = client.batch.update_objects(Article, [whole, part], upsert=True, raise_on_error=False)
 
+    assert [(item.uuid, "only what a query selected" in item.reason) for item in result.failed] == [(B, True)]
     assert (values(client), values(client, "wordCount")) == (["new"], [1])
 
 
@@ -183,7 +183,7 @@ def test_rows_for_one_object_apply_in_their_order_also_if_a_generator_reuses_the
         ({}, {"all_objects": True}, "empty"),
         ({"title": "new"}, {"all_objects": True, "dryrun": True}, "no argument 'dryrun', did you mean 'dry_run'"),
         ({"word_cont": 1}, {"all_objects": True}, "no property 'word_cont'"),
-        ({"wordCount": float("nan")}, {"all_objects": True}, "wordCount"),
+        ({"wordCount": float("inf")}, {"all_objects": True}, "wordCount"),
     ],
 )
 def test_a_wrong_call_changes_nothing(client, server, changes, options, message):
@@ -334,7 +334,6 @@ def test_an_object_with_its_metadata_is_a_row(client):
     assert values(client) == ["new", "b"]
 
 
-@pytest.mark.filterwarnings("ignore::UserWarning")
 def test_a_value_that_can_not_be_sent_is_known_to_be_not_stored(client, server):
     (failed,) = client.batch.update_objects("Article", [{"id": A, "title": "\ud800"}], raise_on_error=False).failed
 

@@ -57,7 +57,6 @@ WRITES = {
     ),
 }
 each_write = pytest.mark.parametrize("write", WRITES.values(), ids=WRITES)
-pytestmark = pytest.mark.filterwarnings("ignore:.*(not stored|not updated|failed):UserWarning")
 
 
 @pytest.fixture(scope="module")

@@ -37,7 +37,6 @@ def test_a_typed_object():
     assert shown(article) == ["Article", ["title", MARKUP], ["word_count", "0"], ["body", "a" * 200 + "…"]]
 
 
-@pytest.mark.filterwarnings("ignore:.* not stored")
 def test_the_result_of_an_import_lists_what_failed(library):
     result = library.batch.import_objects([{"title": "Tides"}, {"title": 1}], "Article", raise_on_error=False)
 

@@ -2,7 +2,6 @@
 
 import csv
 import json
-import warnings
 from dataclasses import make_dataclass
 from datetime import datetime
 from typing import Any
@@ -31,9 +30,7 @@ class Library:
         self.client.schema.create_class({"class": "Book", "properties": typed(**types)})
 
     def load(self, objects, **options):
-        with warnings.catch_warnings():
-            warnings.filterwarnings("ignore", ".* were not stored")
-            result = self.client.batch.import_objects(objects, "Book", raise_on_error=False, **options)
+        result = self.client.batch.import_objects(objects, "Book", raise_on_error=False, **options)
         assert result.read == result.stored + len(result.failed) + result.skipped + result.replaced
         return result
 

@@ -63,9 +63,10 @@ def test_a_typed_object_with_a_property_that_the_server_lacks_is_reported(books,
 def test_with_validation_the_row_fails_and_the_class_stays(strict, form):
     before = strict.client.schema.get("Book")
 
-    with pytest.warns(UserWarning, match="not updated.*Book has no property 'staus', did you mean 'status'"):
-        update(strict, written([{"id": A, "staus": CHECKSUM}], form, strict.folder))
+    result = update(strict, written([{"id": A, "staus": CHECKSUM}], form, strict.folder))
 
+    (failed,) = result.failed
+    assert "Book has no property 'staus', did you mean 'status'" in failed.reason
     assert strict.client.schema.get("Book") == before
 
 
@@ -83,9 +84,9 @@ def test_with_validation_an_upsert_adds_neither_its_key_nor_a_default(strict):
         note: str = "new"
 
     assert update(strict, [{"sku": "a", "status": "new"}], uuid="sku", upsert=True).created == 1
-    with pytest.warns(UserWarning, match="Book has no property 'note'"):
-        update(strict, [Row(sku="b")], uuid="sku", upsert=True)
+    (failed,) = update(strict, [Row(sku="b")], uuid="sku", upsert=True).failed
 
+    assert "Book has no property 'note'" in failed.reason
     assert list(strict.types()) == ["status", "meta"]
 
 

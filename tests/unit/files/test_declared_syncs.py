@@ -286,8 +286,10 @@ class TestTheCountsOfAnImport:
         assert self.counts(client, rows[:4], uuid="doc") == (4, 0, 0)
         rows[0]["text"], rows[1]["text"] = "changed", "rejected"
 
-        with pytest.warns(UserWarning, match="1 of 5 objects were not stored"):
-            assert self.counts(client, rows, uuid="doc", raise_on_error=False) == (1, 1, 2)
+        result = client.batch.import_objects(rows, "Chunk", uuid="doc", raise_on_error=False)
+
+        assert (result.created, result.updated, result.unchanged) == (1, 1, 2)
+        assert (result.read, len(result.failed)) == (5, 1)
 
     def test_a_lookup_that_is_refused_gives_none(self):
         server = DamagedIndex(chunk_class(vectorIndexType="flat"))

@@ -148,8 +148,10 @@ def test_the_argument_that_an_import_asks_for(books, wrong, advice, right):
 def test_the_key_that_an_update_asks_for(books):
     books.load([ROW], uuid="isbn")
     changes = [ROW | {"title": "Waves"}]
-    with pytest.warns(UserWarning, match='name another with uuid="isbn"'):
-        books.client.batch.update_objects("Book", changes)
+    result = books.client.batch.update_objects("Book", changes)
+
+    (failed,) = result.failed
+    assert 'name another with uuid="isbn"' in failed.reason
 
     books.client.batch.update_objects("Book", changes, uuid="isbn")
 

@@ -130,9 +130,9 @@ def test_a_stream_remembers_a_tenant_across_other_rows(either_client):
 
 
 def test_an_invalid_row_of_a_backup_fails_alone(client):
-    with pytest.warns(UserWarning, match="1 of 2 objects were not stored"):
-        client.batch.import_objects([*backup_of("north", 1), 7], "Note", tenant="north", raise_on_error=False)
+    result = client.batch.import_objects([*backup_of("north", 1), 7], "Note", tenant="north", raise_on_error=False)
 
+    assert (result.read, len(result.failed)) == (2, 1)
     assert texts_of_north(client) == ["north"]
 
 

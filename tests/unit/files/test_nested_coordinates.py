@@ -43,16 +43,17 @@ def test_an_import_adds_a_third_field_to_a_pair_of_texts(remote):
 
 
 def test_a_pair_of_texts_fails_its_row_if_the_property_has_no_third_field(remote):
-    with pytest.warns(UserWarning, match="--rename place.latitude=latitude --rename place.longitude=longitude"):
-        result = import_places(remote, TEXTS)
+    result = import_places(remote, TEXTS)
 
+    assert "--rename place.latitude=latitude --rename place.longitude=longitude" in result.failed[0].reason
     assert len(result.failed) == 1
     assert not remote.schema.exists("Hut")
 
 
 def test_a_failed_pair_of_texts_leaves_no_property_that_rejects_the_corrected_row(remote):
-    with pytest.warns(UserWarning, match="as texts"):
-        import_places(remote, TEXTS)
+    result = import_places(remote, TEXTS)
+
+    assert "as texts" in result.failed[0].reason
 
     import_places(remote, NUMBERS)
 
@@ -62,18 +63,18 @@ def test_a_failed_pair_of_texts_leaves_no_property_that_rejects_the_corrected_ro
 @pytest.mark.parametrize("texts", [TEXTS, {"latitude": "", "longitude": ""}, NUMBERS | {"latitude": "n/a"}], ids=str)
 @pytest.mark.parametrize("step", [1, -1])
 def test_a_pair_of_texts_among_numbers_fails_alone(remote, texts, step):
-    with pytest.warns(UserWarning, match="1 of 2 objects were not stored"):
-        import_places(remote, *[NUMBERS, texts][::step])
+    result = import_places(remote, *[NUMBERS, texts][::step])
 
+    assert (result.read, len(result.failed)) == (2, 1)
     assert stored_places(remote) == [NUMBERS]
 
 
 @pytest.mark.parametrize("other", [{}, NUMBERS | {"longitude": "9.5"}], ids=str)
 def test_failed_pairs_decide_no_type_although_the_import_creates_the_class(remote, other):
     given = [{"n": 0, "code": 7}, {"code": "A", "place": NUMBERS | {"latitude": ""}}, {"n": 1, "place": other}]
-    with pytest.warns(UserWarning, match="as texts"):
-        remote.batch.import_objects(given, "Hut", raise_on_error=False)
+    result = remote.batch.import_objects(given, "Hut", raise_on_error=False)
 
+    assert "as texts" in result.failed[0].reason
     assert "place" not in [each["name"] for each in remote.schema.get("Hut")["properties"]]
 
 
@@ -91,16 +92,18 @@ def test_a_pair_of_decimals_becomes_coordinates(client):
 
 
 def test_a_pair_of_lists_is_not_stored_as_an_object_that_nobody_could_read(remote):
-    with pytest.warns(UserWarning, match="latitude"):
-        import_places(remote, {"latitude": [52.0, 53.5], "longitude": [4.0, 5.5]}, None)
+    result = import_places(remote, {"latitude": [52.0, 53.5], "longitude": [4.0, 5.5]}, None)
 
+    (failed,) = result.failed
+    assert "latitude" in failed.reason
     assert list(stored(remote, "Hut").values()) == [{"n": 1}]
 
 
 def test_local_mode_refuses_a_pair_of_texts_too(client):
-    with pytest.warns(UserWarning, match=r"1 of 2 objects were not stored.*Hut\.place"):
-        import_places(client, WITH_STREET, TEXTS)
+    result = import_places(client, WITH_STREET, TEXTS)
 
+    assert (result.read, len(result.failed)) == (2, 1)
+    assert "Hut.place" in result.failed[0].reason
     assert stored_places(client) == [WITH_STREET]
 
 

@@ -472,7 +472,6 @@ def test_a_row_with_an_empty_key_leaves_the_object_that_a_release_stored_for_one
     assert books.column("title") == ["new", "old"]
 
 
-@pytest.mark.filterwarnings("ignore:.* were not")
 @pytest.mark.parametrize("write", ["skip", "upsert", "update"])
 @pytest.mark.parametrize(("blank", "form"), [("", list), (" ", list), (None, iter), (float("nan"), list)])
 def test_a_call_that_needs_keys_fails_a_blank_one_also_in_the_first_row(books, write, form, blank):

@@ -68,9 +68,9 @@ def test_a_generator_reports_the_positions_of_an_orphan_and_of_an_invalid_row(cl
     rows.insert(3, {"id": "no uuid"})
     rows.insert(6, {"id": uid(50), "parent": [MISSING]})
 
-    with pytest.warns(UserWarning, match="2 of 12 objects"):
-        result = client.batch.import_objects(iter(rows), Category, raise_on_error=False)
+    result = client.batch.import_objects(iter(rows), Category, raise_on_error=False)
 
+    assert result.read == 12
     assert [item.index for item in result.failed] == [3, 6]
     assert stored_parents(client) == CHAIN
 
@@ -114,9 +114,9 @@ def test_a_row_that_waits_for_its_parent_does_not_undo_a_later_row(client):
 def test_an_upsert_reports_an_orphan_and_rows_that_refer_to_each_other(client):
     hopeless = {uid(50): [MISSING], uid(51): [uid(52)], uid(52): [uid(51)]}
 
-    with pytest.warns(UserWarning, match="3 of 13 objects were not updated"):
-        result = client.batch.update_objects(Category, rows_of(hopeless | CHAIN), upsert=True, raise_on_error=False)
+    result = client.batch.update_objects(Category, rows_of(hopeless | CHAIN), upsert=True, raise_on_error=False)
 
+    assert result.matches == 13
     assert [item.uuid for item in result.failed] == list(hopeless)
     assert stored_parents(client) == CHAIN
 
@@ -127,15 +127,18 @@ def test_a_row_whose_target_no_earlier_row_creates_is_sent_once(upsert):
     client = with_class(weaviate.Client(URL, transport=server))
     client.data_object.create({}, Category, uid(1))
 
-    with pytest.warns(UserWarning, match="1 of 1 object"):
-        client.batch.update_objects(Category, rows_of({uid(1): [MISSING]}), upsert=upsert, raise_on_error=False)
+    result = client.batch.update_objects(Category, rows_of({uid(1): [MISSING]}), upsert=upsert, raise_on_error=False)
 
+    assert (result.matches, len(result.failed)) == (1, 1)
     assert sum(MISSING.encode() in (request.content or b"") for request in server.requests) == 1
 
 
 def test_an_upsert_reports_the_descendants_of_an_orphan(client):
-    with pytest.warns(UserWarning, match="10 of 10 objects were not updated"):
-        client.batch.update_objects(Category, rows_of(CHAIN | {uid(0): [MISSING]}), upsert=True, raise_on_error=False)
+    result = client.batch.update_objects(
+        Category, rows_of(CHAIN | {uid(0): [MISSING]}), upsert=True, raise_on_error=False
+    )
+
+    assert (result.matches, len(result.failed)) == (10, 10)
 
 
 def test_an_upsert_does_not_repeat_a_child_that_fails_for_another_reason():
@@ -146,9 +149,9 @@ def test_an_upsert_does_not_repeat_a_child_that_fails_for_another_reason():
     parent, child = rows_of({uid(0): [], uid(1): [uid(0)]})
     child |= {"name": "saws", "vector": [1, 2, 3]}
 
-    with pytest.warns(UserWarning, match="1 of 2 objects"):
-        client.batch.update_objects(Category, [parent, child], upsert=True, raise_on_error=False)
+    result = client.batch.update_objects(Category, [parent, child], upsert=True, raise_on_error=False)
 
+    assert (result.matches, len(result.failed)) == (2, 1)
     assert sum(b"saws" in (request.content or b"") for request in server.requests) == 1
 
 
@@ -242,9 +245,9 @@ def test_a_generator_repeats_only_the_rows_that_came_too_early_and_only_once():
     client = with_class(weaviate.Client(URL, transport=server, additional_config=NO_MESSAGES))
     rows = rows_of({uid(0): [], uid(1): [uid(0)], uid(2): [MISSING], uid(3): [uid(2)]})
 
-    with pytest.warns(UserWarning, match="2 of 4 objects"):
-        client.batch.import_objects(iter(rows), Category, raise_on_error=False)
+    result = client.batch.import_objects(iter(rows), Category, raise_on_error=False)
 
+    assert (result.read, len(result.failed)) == (4, 2)
     assert batch_sizes(server) == [4, 2]
 
 
@@ -255,9 +258,9 @@ def test_a_generator_does_not_repeat_a_child_that_fails_for_another_reason():
     parent, child = rows_of({uid(0): [], uid(1): [uid(0)]})
     rows = iter([parent, child | {"vector": [1, 2, 3]}])
 
-    with pytest.warns(UserWarning, match="1 of 2 objects"):
-        client.batch.import_objects(rows, Category, if_exists="replace", raise_on_error=False)
+    result = client.batch.import_objects(rows, Category, if_exists="replace", raise_on_error=False)
 
+    assert (result.read, len(result.failed)) == (2, 1)
     assert batch_sizes(server) == [2]
 
 

@@ -4,6 +4,7 @@ import codecs
 import gzip
 import json
 import logging
+import re
 import warnings
 
 import pandas as pd
@@ -222,9 +223,9 @@ def test_another_column_as_uuid(client, stored):
 def test_an_id_that_is_missing_after_uuids(client, tmp_path):
     (tmp_path / "a.csv").write_text(f"id,title\n{ID},Waves\n7,Salt\n,Foam\n")
 
-    with pytest.warns(UserWarning, match="line 3: id is '7', expected a uuid, as in the first row"):
-        result = client.batch.import_objects(tmp_path / "a.csv", "Book", raise_on_error=False)
+    result = client.batch.import_objects(tmp_path / "a.csv", "Book", raise_on_error=False)
 
+    assert "line 3: id is '7', expected a uuid, as in the first row" in result.failed[0].reason
     assert result.stored == 2
     assert client.data_object.get_by_id(ID, class_name="Book")["properties"] == {"title": "Waves"}
 
@@ -392,9 +393,9 @@ def test_an_option_settles_it(stored, content, options, expected):
 def test_a_bad_value_fails_its_row_alone(client, tmp_path, row, reason):
     (tmp_path / "a.csv").write_text(f"title,printedAt,pages,topics\n{row}\nWaves,2024-03-25,5,[]\n")
 
-    with pytest.warns(UserWarning, match=f"line 2: .*{reason}"):
-        result = client.batch.import_objects(tmp_path / "a.csv", "Book", raise_on_error=False)
+    result = client.batch.import_objects(tmp_path / "a.csv", "Book", raise_on_error=False)
 
+    assert re.search(f"line 2: .*{reason}", result.failed[0].reason)
     assert result.stored == (0 if "quote" in reason else 1)
 
 

@@ -1,11 +1,9 @@
 """An import reads every record batch of an Arrow table, also after it has searched the table for a valid row."""
 
 import pyarrow as pa
-import pytest
 
 import weaviate
 from tests.support.definitions import typed
-from weaviate.warnings import WeaviateWarning
 
 
 def test_no_row_is_lost_after_a_batch_of_invalid_rows():
@@ -14,7 +12,7 @@ def test_no_row_is_lost_after_a_batch_of_invalid_rows():
     with weaviate.Client(":memory:") as client:
         client.schema.create_class({"class": "Book", "properties": typed(pages="int")})
 
-        with pytest.warns(WeaviateWarning, match="1 of 3 objects were not stored"):
-            client.batch.import_objects(pa.Table.from_batches(batches), "Book", raise_on_error=False)
+        result = client.batch.import_objects(pa.Table.from_batches(batches), "Book", raise_on_error=False)
 
+        assert (result.read, len(result.failed)) == (3, 1)
         assert sorted(item["properties"]["pages"] for item in client.data_object.iterate("Book")) == [1, 2]

@@ -36,14 +36,24 @@ def test_the_error_comes_after_the_other_rows_and_has_the_result(client, job, co
 
 @pytest.mark.parametrize("job", JOBS)
 @pytest.mark.parametrize(("configured", "given"), [(None, False), (False, None), (True, False)])
-def test_a_program_can_read_the_failed_rows_from_the_result(client, job, configured, given):
+def test_a_program_can_read_the_failed_rows_from_the_result_and_gets_no_warning(
+    client, job, configured, given, recwarn
+):
     client.batch.configure(raise_on_error=configured)
 
-    with pytest.warns(WeaviateWarning, match="1 of 2 objects"):
-        result = JOBS[job](client.batch, raise_on_error=given)
+    result = JOBS[job](client.batch, raise_on_error=given)
 
+    assert recwarn.list == []
     assert [item.index for item in result.failed] == [0]
     assert stored(client, "Book") == {uid(2): {"pages": 7}}
+
+
+def test_a_dry_run_warns_of_a_failed_row_unless_the_program_reads_the_result(client, recwarn):
+    with pytest.warns(WeaviateWarning, match="^1 of 2 objects would not be updated.*pages is 'many'"):
+        JOBS["update"](client.batch, dry_run=True)
+    result = JOBS["update"](client.batch, dry_run=True, raise_on_error=False)
+
+    assert ([item.index for item in result.failed], recwarn.list) == ([0], [])
 
 
 def test_a_refused_request_still_stops_an_import_early():

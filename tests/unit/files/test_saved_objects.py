@@ -96,9 +96,9 @@ def test_flat_rows_and_broken_lines_may_stand_between_objects(books):
 def test_an_object_of_another_tenant_than_the_clients_fails(books):
     path = books.file("books.json", json.dumps([TIDES | {"tenant": tenant} for tenant in ("north", "south")]))
 
-    with pytest.warns(UserWarning, match="belongs to the tenant 'south'"):
-        result = books.client.with_options(tenant="north").batch.import_objects(path, "Book")
+    result = books.client.with_options(tenant="north").batch.import_objects(path, "Book")
 
+    assert "belongs to the tenant 'south'" in result.failed[0].reason
     assert (result.stored, len(result.failed)) == (1, 1)
 
 

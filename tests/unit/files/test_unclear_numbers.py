@@ -93,8 +93,9 @@ def test_an_unclear_number_stops_an_import_of_dicts_and_fails_only_its_row_in_an
         shop.load(rows)
     assert shop.column("price") == [None]
 
-    with pytest.warns(UserWarning, match="1 of 2 objects were not updated"):
-        update(shop, rows, upsert=True)
+    result = update(shop, rows, upsert=True)
+
+    assert (result.matches, len(result.failed)) == (2, 1)
     assert shop.column("price") == [950]
 
 
@@ -132,9 +133,10 @@ def test_each_integer_that_may_be_a_thousand_times_more_gets_a_note(books, caplo
 
 
 def test_a_column_with_both_marks_has_points(shop):
-    with pytest.warns(UserWarning, match="1 of 3 objects were not updated.*12,5"):
-        update(shop, [{"id": A, "price": price} for price in ("2.5", "12,5", "1.250")])
+    result = update(shop, [{"id": A, "price": price} for price in ("2.5", "12,5", "1.250")])
 
+    assert (result.matches, len(result.failed)) == (3, 1)
+    assert "12,5" in result.failed[0].reason
     assert shop.column("price") == [1.25]
 
 
