@@ -10,6 +10,7 @@ from weaviate._core.uuids import is_blank, is_uuid
 from weaviate._given.object_tenants import is_stored_object
 from weaviate._given.typed_objects import Sent
 from weaviate.batch.results import SkippedRow
+from weaviate.files.dialect import Dialect
 from weaviate.files.import_report import Note, UuidCounter
 from weaviate.files.values.column_survey import Columns
 from weaviate.files.values.table_cells import PLAIN_TYPES
@@ -96,37 +97,36 @@ class SharedImport(NamedTuple):
 class Layout:
     """All that a source tells beside its rows. A source that learns more, as in its survey, makes a new layout."""
 
-    is_file: bool = False
-    """True for files. Their names and values are converted more freely than those of Python objects."""
+    dialect: Dialect
     is_stream: bool = False
     """True for an iterable that can be read only once, so that it can't be surveyed in advance."""
     is_cut: bool = False
     """True if the types of columns are inferred from the first rows only, so later rows may not fit."""
-    has_cells: bool = False
-    """True for CSV and Excel, whose values are all strings that are parsed by the type of their column."""
-    is_sheet: bool = False
-    """True for Excel, whose numbers, dates and booleans are `TypedCell`s."""
+    is_in_memory: bool = False
+    """True if the program holds all rows anyway, so that buffering them costs nothing."""
+    has_all_columns: bool = False
+    """True if no later row can bring a column."""
+    has_shown_cells: bool = False
+    """True if some value is a `ShownCell`, which earlier releases read in another way."""
     has_removals: bool = False
     """True if None removes a property in an update: in JSON and in Python objects. A table has no other empty cell."""
     has_instances: bool = False
     """True if the `items` of a part may be other objects than dicts, such as typed objects."""
-    is_like_export: bool = False
-    """True if `weaviate export` may have written the file: Excel, or CSV with commas and CRLF line ends.
-
-    Database dumps have LF line ends.
-    """
     shards: Collection[RowShard] = ()
     """The classes and tenants that the surveyed rows name, in a backup or a file of failed objects."""
     object_shards: Collection[RowShard] = ()
     """The classes and tenants that the surveyed whole objects name."""
     has_failed_rows: bool = False
     """True for a file that `weaviate import --failed` wrote."""
-    separator: str = ""
+    applied_options: Collection[str] = ()
+    """Those of the options `null`, `skip_lines` and `rows_key` that the source has applied itself."""
     names: Sequence[str] = ()
     """The names of the columns, if all rows have the same columns."""
     index: Collection[str] = ()
     """The columns that are the named index of a dataframe."""
     count: int | None = None
+    is_count_partial: bool = False
+    """True if `count` has only the surveyed rows."""
     skipped_count: int = 0
     """The number of titles and empty rows among `count`."""
     notes: Sequence[Note] = ()
@@ -145,11 +145,6 @@ class Layout:
     cells_of: Callable[[str], Any] = dict[str, Any]().get
     """Returns the cells of a table's column, or an example. They have the null fields, which its rows lack."""
     shared: SharedImport | None = None
-
-    @property
-    def has_all_columns(self) -> bool:
-        """True if no later row can bring a column. A block of a Ray dataset may lack those of other blocks."""
-        return (self.is_file or bool(self.names)) and self.shared is None
 
 
 class Survey(NamedTuple):

@@ -10,6 +10,7 @@ import weaviate
 from weaviate.files.import_report import RecordError
 from weaviate.files.rows import Layout, Part
 from weaviate.files.sources.base_source import Source
+from weaviate.files.sources.dialects import PythonValues
 from weaviate.util import generate_uuid5
 
 
@@ -58,7 +59,7 @@ def test_rows_before_the_end_of_an_async_generator_are_counted(error, stored):
 
 def test_a_row_that_its_source_could_not_read_fails_beside_a_function(books):
     class DamagedSource(Source):
-        layout = Layout()
+        layout = Layout(dialect=PythonValues())
 
         def parts(self, size, vectors):
             yield Part([{"title": "Tides"}, RecordError("damaged", "x"), {"title": "Waves"}])

@@ -362,7 +362,7 @@ class ModelCheck:
             roles = replace(request.roles, in_python=names_in_python(kind))
             edits = RowEdits(roles.all_columns())
             row = edits.edit_row(row)
-            names = ColumnNames(list(row), known, roles, edits.found_paths, is_file=False)
+            names = ColumnNames(list(row), known, roles, edits.found_paths)
             stored = [name for name in row if not (names.is_excluded(name) or edits.has_path_into(name))]
             kept = [name for name in stored if not (names.may_be_uuid(name) or names.vectors_of(name))]
         except AttributeError, TypeError, ValueError:  # the call itself reports a wrong option

@@ -11,10 +11,11 @@ from weaviate._core.arguments import PROPERTY_NAME
 from weaviate._core.definitions import ABOUT, omit
 from weaviate._core.uuids import derived_uuid
 from weaviate.connect.encoding import encode_json
+from weaviate.files.dialect import Dialect
 from weaviate.files.plan.import_plan import WAS_WHOLE, ImportPlan
 from weaviate.files.rows import FLOATS
 from weaviate.files.values.cell_formats import LARGEST_INT, ShownCell
-from weaviate.files.values.column_names import EXTRA_COLUMN, name_key, property_name
+from weaviate.files.values.column_names import EXTRA_COLUMN, name_key
 from weaviate.types import JsonObject
 
 
@@ -25,33 +26,27 @@ class ContentUuids:
     """
 
     def __init__(self, plan: ImportPlan) -> None:
-        self._is_file = plan.layout.is_file
+        self._dialect = plan.layout.dialect
         self._properties = properties = plan.property_names()
         self._class_name = plan.request.class_name
         self._tenant = plan.request.tenant
         row_names = plan.request.row_names
         self._references = row_names.references if row_names else set[str]()
-        self.hashed_names = _hashed_names(properties, is_file=self._is_file)
+        self.hashed_names = _hashed_names(properties, self._dialect)
         definitions = [target.definition or {} for target in plan.property_targets().values()]
         self._integers = {each["name"]: int for each in definitions if each.get("description") == WAS_WHOLE}
-        self._is_sheet = plan.layout.is_sheet
+        self._has_shown_cells = plan.layout.has_shown_cells
         self._keys = {name: self.hashed_names.get(place, place) for name, place in properties.items() if place}
         respelled = [name for name in listed_in_other_spelling(plan) if name in self._keys]
         # 0.24.0 stored a column under a Python name, and left out the others. 0.23.0 left out all of them.
         left_out = [name for name in respelled if name not in plan.request.in_python] or respelled
         self._left_out = [self._keys[name] for name in left_out]
-        self._former_keys = {self._keys[name]: key for name, key in _unrenamed(plan).items() if name in self._keys}
+        unrenamed = self._dialect.former_keys(plan.names.roles.renamed.keys() - plan.request.roles.renamed.keys())
+        self._former_keys = {self._keys[name]: key for name, key in unrenamed.items() if name in self._keys}
 
     def content(self, row: JsonObject, values: JsonObject, *, is_converted: bool) -> JsonObject:
-        """Return the dict to hash for a row.
-
-        For a file, the dict has the converted `values`. For other sources, it has the property values as the user gave
-        them in `row`. `is_converted` is False if `values` is known to have the same values as `row`.
-        """
-        content = values
-        if is_converted and not self._is_file:
-            places = self._properties.items()
-            content = {place: row[name] for name, place in places if place and row.get(name) is not None}
+        """Return the dict to hash for a row. `is_converted` is False if `values` has the same values as `row`."""
+        content = self._dialect.content(row, values, self._properties) if is_converted else values
         if floats := row.get(f"{ABOUT}.{FLOATS}"):
             content = _respelled(content, dict.fromkeys(floats, float))
         if self._integers:
@@ -86,7 +81,7 @@ class ContentUuids:
         * A column was left out if `columns` listed only its property: `water_level` for `waterLevel`.
         * Outside of files, a column kept its name if `rename` spelled it in another way.
         """
-        if not (self._is_sheet or self._left_out or self._former_keys):
+        if not (self._has_shown_cells or self._left_out or self._former_keys):
             return None
         former = with_saved_cells(omit(content, *self._left_out), row, self._keys)
         former = {self._former_keys.get(key, key): value for key, value in former.items()}
@@ -110,14 +105,6 @@ def listed_in_other_spelling(plan: ImportPlan) -> list[str]:
     return [name for name in listed if name_key(str(name)) not in keys]
 
 
-def _unrenamed(plan: ImportPlan) -> dict[str, str]:
-    """Return the key under which 0.24.0 hashed each column for which it ignored `rename`."""
-    if plan.layout.is_file:
-        return {}
-    ignored = plan.names.roles.renamed.keys() - plan.request.roles.renamed.keys()
-    return {name: property_name(name) or name for name in ignored if not PROPERTY_NAME.fullmatch(name)}
-
-
 def with_saved_cells(values: JsonObject, row: JsonObject, keys: Mapping[str, str | None]) -> JsonObject:
     """Return the values of a sheet's row as its cells are saved, not shown. `keys` has the key of each column."""
     saved = {key: cell.saved for name, key in keys.items() if key and isinstance(cell := row.get(name), ShownCell)}
@@ -125,18 +112,16 @@ def with_saved_cells(values: JsonObject, row: JsonObject, keys: Mapping[str, str
     return kept | {key: text for key, text in saved.items() if isinstance(kept.get(key), str)}
 
 
-def _hashed_names(properties: Mapping[str, str | None], *, is_file: bool) -> dict[str, str]:
+def _hashed_names(properties: Mapping[str, str | None], dialect: Dialect) -> dict[str, str]:
     """Map each property that is hashed under the name of its column, instead of its own name, to that column.
 
     For example, the column `Title` is stored as `title` but hashed as `Title`, as in all released versions.
-    This applies to columns whose names are valid property names. For a file, it applies only if column and property
-    differ in the case of the first letter.
     `properties`: the name of the property of each column.
     """
     return {
         place: name
         for name, place in properties.items()
-        if place and place != name and PROPERTY_NAME.fullmatch(name) and (not is_file or property_name(name) == place)
+        if place and place != name and PROPERTY_NAME.fullmatch(name) and dialect.is_hashed_by_column(name, place)
     }
 
 

@@ -2,27 +2,24 @@
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
-from functools import partial
 from types import MappingProxyType
 from typing import Any
 
 from weaviate._core.definitions import ABOUT, data_type_of, has_tenants, omit, properties_by_name
 from weaviate._core.uuids import is_uuid
 from weaviate._server.catalog import ClassLookUp
+from weaviate.files.dialect import NewColumn
 from weaviate.files.options.import_request import ImportRequest
 from weaviate.files.plan.column_targets import find_targets, property_target
 from weaviate.files.plan.formats import ColumnFormats
-from weaviate.files.plan.import_plan import ImportPlan, was_empty
+from weaviate.files.plan.import_plan import ImportPlan
 from weaviate.files.plan.row_edits import RowEdits
 from weaviate.files.rows import Layout, Survey
 from weaviate.files.values.cell_survey import CellSurvey
 from weaviate.files.values.column_names import UUID_COLUMN, ColumnFinder, ColumnNames
 from weaviate.files.values.column_survey import ColumnSurvey, survey_rows
 from weaviate.files.values.conversions import DATABASE_NULL, NUMBER_TYPES, TEXT_TYPES
-from weaviate.files.values.type_inference import ValueType
 from weaviate.types import JsonObject
-
-_MAY_HOLD_STRINGS = frozenset({"text", "string", "text[]", "string[]", "object", "object[]"})
 
 
 class PlanMaker:
@@ -32,15 +29,13 @@ class PlanMaker:
     """
 
     def __init__(self, layout: Layout, request: ImportRequest, found: ClassLookUp) -> None:
-        if layout.has_cells:  # cells have no nested values, and their source applies `null`
-            edits = RowEdits(())
-        else:
-            edits = RowEdits(request.roles.all_columns(), request.options.get("null"), layout.names)
+        null = None if "null" in layout.applied_options else request.options.get("null")
+        edits = RowEdits(layout.dialect.paths_among(request.roles.all_columns()), null, layout.names)
         is_hidden = found.definition is None and found.may_exist
         is_checked = request.is_strict or request.row_names is not None
-        detects_types = request.options.get("detect_types")
         # A class that can't be read, or a typed class that the server lacks, may have a text for such a column.
-        sees_all = layout.has_cells and not (layout.is_cut or is_hidden or request.row_names)
+        sees_all = not (layout.is_cut or is_hidden or request.row_names)
+        detection = layout.dialect.detection(request.options.get("detect_types"), sees_all=sees_all)
         self._columns: dict[str, ColumnSurvey] = {}
         self.plan = ImportPlan(
             layout=layout,
@@ -49,11 +44,11 @@ class PlanMaker:
             edits=edits,
             formats=ColumnFormats(layout, request),
             classes=tuple(_adapted(layout.classes, request)),
-            names=ColumnNames((), {}, request.roles, is_file=False),
+            names=ColumnNames((), {}, request.roles),
             is_hidden=is_hidden,
             is_closed=request.policy.doubts_new_properties and is_checked and found.definition is not None,
-            detects=layout.is_sheet or (layout.has_cells and bool(detects_types)),
-            proves_types=sees_all and detects_types is None,
+            detects=detection.detects,
+            proves_types=detection.proves,
         )
         self.use_class(found.definition)
         for name in self._names():
@@ -108,8 +103,10 @@ class PlanMaker:
         if given:  # a column is not in the rows any more if all of its nested values have moved
             emptied = [name for name in roles.all_columns() if any(path.startswith(f"{name}.") for path in paths)]
             given += [name for name in emptied if name not in given]
-        is_file = plan.layout.is_file
-        names = ColumnNames(given, plan.properties, roles, paths, is_file=is_file, sees_class=not plan.is_hidden)
+        dialect = plan.layout.dialect
+        names = ColumnNames(given, plan.properties, roles, paths, tidy=dialect.new_name, sees_class=not plan.is_hidden)
+        if given:
+            dialect.check_named(names, given)
         self.plan = replace(plan, names=names, columns=MappingProxyType(dict(self._columns)))
 
     def decide(self, layout: Layout | None = None) -> ImportPlan:
@@ -124,7 +121,8 @@ class PlanMaker:
         if key:  # its survey may have begun before the spelling of its name was known
             key.mark_as_key()
         strings = {name: found for name in plan.columns if (found := _strings_of(plan, name))}
-        plan.formats.decide(plan.layout, list(strings.values()))
+        plan.formats.decimals.decide(plan.layout, list(strings.values()))
+        plan.formats.decide([cells for name in strings if (cells := plan.columns[name].cells)])
         derives_uuids = key is not None and key.first is not None and not is_uuid(key.first)
         plan = replace(plan, strings=MappingProxyType(strings), derives_uuids=derives_uuids)
         targets = MappingProxyType({name: tuple(find_targets(plan, name)) for name in plan.columns})
@@ -148,7 +146,7 @@ def _new_survey(plan: ImportPlan, name: str) -> ColumnSurvey:
     """Return a survey that collects only what the class does not tell about a column, such as a new property's type."""
     if not plan.names.is_renamed(name) and any(map(ColumnFinder([name]).matches, plan.names.roles.renamed)):
         # The plan meets this column only now, and `rename` spells it in another way.
-        plan = replace(plan, names=ColumnNames([name], plan.properties, plan.request.roles, is_file=False))
+        plan = replace(plan, names=ColumnNames([name], plan.properties, plan.request.roles))
     names = plan.names
     is_key = names.may_be_uuid(name)
     is_chosen = name == names.uuid or (name == UUID_COLUMN and plan.request.uuid is None)
@@ -160,39 +158,18 @@ def _new_survey(plan: ImportPlan, name: str) -> ColumnSurvey:
     known = plan.known_property(name)
     data_type = data_type_of(known) if known else None
     test = {"int": _is_whole, "uuid": is_uuid}.get(data_type or "") if name in plan.layout.index else None
-    column = replace(column, values=_value_type(plan, name, data_type, is_key=is_key), test=test)
-    return (_with_cells if plan.layout.has_cells else _with_strings)(plan, name, data_type, column)
-
-
-def _value_type(plan: ImportPlan, name: str, data_type: str | None, *, is_key: bool) -> ValueType | None:
-    layout = plan.layout
-    is_open = data_type in _MAY_HOLD_STRINGS and layout.is_file and not layout.has_cells
-    if not (data_type is None or is_open or name in layout.index):
-        return None
-    # In an existing class, an empty list is no reason for a new field, which auto-schema may not allow.
-    sees_all = plan.creates_class and data_type is None and not layout.is_cut
-    return ValueType(keeps_digits=layout.is_file or is_key, sees_all=sees_all)
-
-
-def _with_cells(plan: ImportPlan, name: str, data_type: str | None, column: ColumnSurvey) -> ColumnSurvey:
-    request = plan.request
-    wanted = data_type or ("text" if plan.is_among(name, request.embedded_names) else None)
-    is_key = column.is_key or plan.is_among(name, request.key_parts)
-    survey = partial(CellSurvey, name, is_sheet=plan.layout.is_sheet)
-    column = replace(column, cells=survey(wanted, request.options, is_key=is_key, proves=plan.proves_types))
-    may_expect_other = request.options.get("detect_types") or was_empty(plan.known_property(name))
-    if data_type == "text" and may_expect_other and not column.is_key:
-        return replace(column, as_new=survey(None, {**request.options, "detect_types": True}, is_key=False))
-    return column
-
-
-def _with_strings(plan: ImportPlan, name: str, data_type: str | None, column: ColumnSurvey) -> ColumnSurvey:
-    survey = partial(CellSurvey, name, is_key=column.is_key, is_sheet=False)
-    if data_type in NUMBER_TYPES or data_type is None:  # the class may not be known yet
-        column = replace(column, strings=survey(data_type or "number", {}))
-    if data_type is None and plan.request.options.get("detect_types"):
-        column = replace(column, detection=survey(None, plan.request.options))
-    return column
+    new = NewColumn(
+        name=name,
+        options=plan.request.options,
+        known=known,
+        data_type=data_type,
+        is_index=name in plan.layout.index,
+        is_key_part=plan.is_among(name, plan.request.key_parts),
+        is_embedded=plan.is_among(name, plan.request.embedded_names),
+        sees_all=plan.creates_class and not plan.layout.is_cut,
+        proves=plan.proves_types,
+    )
+    return plan.layout.dialect.survey(replace(column, test=test), new)
 
 
 def _strings_of(plan: ImportPlan, name: str) -> CellSurvey | None:
@@ -227,17 +204,12 @@ def _index_fits(plan: ImportPlan, name: str) -> bool:
 
 
 def _has_database_nulls(plan: ImportPlan, cells: Collection[CellSurvey]) -> bool:
-    r"""Return True if the cell \N means null in text columns too, as it does in database dumps.
-
-    That is the default for CSV files. The exception is a file that looks like an export of this client, and has \N
-    only in text columns. There, \N is a string.
-    """
-    if not (cells and plan.layout.has_cells) or plan.layout.is_sheet or plan.request.options.get("null") == "":
+    r"""Return True if the cell \N means null in text columns too, as it does in database dumps."""
+    if not cells or plan.request.options.get("null") == "":
         return False
-    if not plan.is_export():
-        return True
     with_nulls = (each.name for each in cells if DATABASE_NULL in each.null_lines)
-    return any(property_target(plan, name).data_type not in TEXT_TYPES for name in with_nulls)
+    is_proven = any(property_target(plan, name).data_type not in TEXT_TYPES for name in with_nulls)
+    return plan.layout.dialect.drops_database_null(plan.columns, is_proven=is_proven)
 
 
 def _is_whole(value: Any) -> bool:

@@ -21,26 +21,23 @@ def check_plan(plan: ImportPlan) -> None:
     Rows of JSON files and dicts may have different keys, so most conflicts there only fail single rows.
     """
     kept = plan.property_names()
-    if plan.layout.is_file:
-        _check_table(plan)
-        for name, cells in plan.strings.items():
-            if definition := plan.properties.get(kept.get(name) or ""):
-                plan.formats.check(cells, definition)
-    elif plan.layout.names and (key := kept.get(plan.names.uuid or "")):
-        check_names({name: target for name, target in kept.items() if target == key}, is_table=True)
+    layout = plan.layout
+    if layout.header:
+        _check_table(plan, layout.header)
+    elif ROWS_UNDER_IDS in layout.notes and None in kept.values():  # renaming the ids would not help
+        raise FileError(ROWS_UNDER_IDS.text, "rows_key", WHOLE)
+    else:
+        layout.dialect.check_properties(kept, kept.get(plan.names.uuid or "") if layout.names else None)
+    for name, strings in plan.strings.items():
+        if definition := plan.properties.get(kept.get(name) or ""):
+            layout.dialect.check_strings(strings, definition, plan.request.options)
     of_paths = {target for name, target in kept.items() if name in plan.edits.found_paths}
     check_names({name: target for name, target in kept.items() if target in of_paths}, is_table=True)
 
 
-def _check_table(plan: ImportPlan) -> None:
+def _check_table(plan: ImportPlan, header: Header) -> None:
     """Raise `FileError` if the import of a file would store what is no row, or no value of its row."""
     properties = plan.property_names()
-    header = plan.layout.header
-    if header is None:
-        if ROWS_UNDER_IDS in plan.layout.notes and None in properties.values():  # renaming the ids would not help
-            raise FileError(ROWS_UNDER_IDS.text, "rows_key", WHOLE)
-        check_names(properties, is_table=False)
-        return
     _check_names(plan, header, properties)
     if header.units and plan.request.options.get("skip_lines") is None:
         raise _row_of_units(header)

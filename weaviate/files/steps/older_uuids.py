@@ -103,9 +103,9 @@ def _is_other_row(objects: Mapping[str, JsonObject | None], uuid: FormerUuid, re
 
 
 def may_have_former_rows(destination: Destination) -> bool:
-    """Return True for rows of a sheet whose uuids come from a function or a plain `id`, if the class exists."""
+    """Return True for rows with shown cells whose uuids come from a function or a plain `id`, if the class exists."""
     has_other_uuids = callable(destination.plan.request.uuid) or destination.renumbers
-    return destination.plan.layout.is_sheet and has_other_uuids and destination.may_have_objects
+    return destination.plan.layout.has_shown_cells and has_other_uuids and destination.may_have_objects
 
 
 class FormerRows:

@@ -155,7 +155,7 @@ class StoredRows:
             )
         self._held.append(read)
         self._rows += len(read.entries)
-        if layout.is_file or layout.is_stream or layout.is_cut:  # other rows are in memory anyway
+        if not layout.is_in_memory:
             self._bytes += size_of(read.part.rows) if read.part.size is None else read.part.size
         # The next typed object may refer to a held one, which has no uuid yet.
         has_target = any(map(self._job.request.may_be_target, read.part.items))

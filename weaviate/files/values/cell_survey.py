@@ -41,6 +41,9 @@ from weaviate.types import is_list
 type Example = tuple[int, str]
 """The number of a line, or 0 outside CSV and Excel files, and a cell in it."""
 
+DETECTED = "Numbers, detected in a file. "
+"""The start of the description of a property whose column has proved numbers. The currency sign follows, if any."""
+
 _CODE_COLUMN = re.compile(
     r"(?-i:(?<![A-Za-z])|(?<=[a-z])(?=[A-Z])|(?=[A-Z][a-z]))(?:zip(?!p)|(?:tele|cell)?(?:phone|fax)|mobile|iban|sku)"
     r"|zipcode|postal|postcode|plz|phonenum|isbn|\bean|barcode|\btel(?![a-z])|telefon|\bssn",
@@ -88,19 +91,12 @@ class CellSurvey:
     """
 
     def __init__(
-        self,
-        name: str,
-        data_type: str | None,
-        options: Mapping[str, Any],
-        *,
-        is_key: bool,
-        is_sheet: bool,
-        proves: bool = False,
+        self, name: str, data_type: str | None, options: Mapping[str, Any], *, is_key: bool, proves: bool = False
     ) -> None:
         self.name = name
         self.is_new = data_type is None
         self.is_int = data_type == "int"
-        self.needs_proof = proves and self.is_new and not (is_sheet or is_key or _VERSION_COLUMN.search(name))
+        self.needs_proof = proves and self.is_new and not (is_key or _VERSION_COLUMN.search(name))
         self.null_lines: dict[str, int] = {}
         self.marks: dict[str, Example] = {}
         """The first number with each decimal mark: ".", ",", or "?" for ambiguous."""
@@ -118,15 +114,13 @@ class CellSurvey:
         """True if a number such as 1.200 has no currency sign."""
         self._data_type = data_type
         self._is_key = is_key
-        self._is_sheet = is_sheet
         self._proves = proves
         self._date_order: str | None = options.get("date_order")
         self._date_format: str | None = options.get("date_format")
         self._reads_strings = bool(options.get("detect_types") or self.needs_proof) and not _CODE_COLUMN.search(name)
-        self._reads_dates = (proves or self._date_format is not None) and not is_key  # in the text cells of a sheet
         self._tests: dict[str, Callable[[str], bool]] = {}
         self._number_marks: set[str] = set()  # the decimal marks with which all cells so far are numbers
-        if self.is_new and (self._reads_strings or is_sheet or is_pandas_index(name)):
+        if self.is_new and (self._reads_strings or is_pandas_index(name)):
             self._start_detection()
         self._placeholders: dict[str, int] = {}  # the line of each
         self._stray: Example | None = None  # the cell because of which a column of numbers is a text
@@ -135,14 +129,13 @@ class CellSurvey:
         self._has_only_dated_ids = self.needs_proof
         self._has_only_amounts = True
         self._has_values = False
-        self._has_typed_cells = False
         self._needs_decimal = False
         self._is_unlike_a_list = False
         self._surplus_of_commas = 0  # the number of cells with a comma, minus the number without
 
     def _start_detection(self) -> None:
-        self._number_marks = {"."} if self._is_sheet else {".", ","}
-        if self._is_sheet or not self._is_key:
+        self._number_marks = {".", ","}
+        if not self._is_key:
             tests = _PROOFS if self.needs_proof else _TESTS
             self._tests = {**tests, "date": self._may_be_date}
 
@@ -204,8 +197,15 @@ class CellSurvey:
         may_be_numbers = bool(self._number_marks)
         self._narrow(cells, are_plain=are_plain)
         if may_be_numbers and not (self._number_marks or self._is_key or _CODE_COLUMN.search(self.name)):
-            line = _line_of_stray(lines, cells, is_sheet=self._is_sheet)
-            self._stray = None if line is None else (line, written[lines.index(line)])
+            filled = [(line, cell) for line, cell in zip(lines, cells, strict=True) if _is_filled(cell)]
+            others = [line for line, cell in filled if not any(is_number(cell.strip(), it) for it in ".,")]
+            strays = (others or self._odd_numbers(filled)) if 2 * len(others) < len(filled) else []
+            self._stray = (strays[0], written[lines.index(strays[0])]) if strays else None
+
+    def _odd_numbers(self, cells: Sequence[Example]) -> list[int]:
+        """Return the lines of the cells that make their column a text, although all cells look like numbers."""
+        del cells
+        return []
 
     def rule_out_dates(self) -> None:
         """Rule out dates as the type of a new column. `advice` then suggests the option `date_order`."""
@@ -274,28 +274,10 @@ class CellSurvey:
                 for mark in ("", *filter(cell.__contains__, "|;,")):
                     self.list_marks.setdefault(mark, (line, cell.strip()))
 
-    def _narrow_sheet(self, cells: list[str]) -> None:
-        """Rule out data types because of an Excel column's text cells.
-
-        A text cell such as "12" or "2.5" does not rule out numbers.
-        """
-        texts = [cell for cell in cells if not isinstance(cell, TypedCell)]
-        self._has_typed_cells |= len(texts) < len(cells)
-        if texts and (self._is_key or not self._reads_strings):
-            kept = {"text[]", "number[]", "date"} if self._reads_dates else {"text[]", "number[]"}
-            self._tests = {name: test for name, test in self._tests.items() if name in kept}
-        for text in texts if self._number_marks else ():
-            is_plain = is_number(text, ".") if self._reads_strings else _SHORTEST_NUMBER.fullmatch(text)
-            if not is_plain or decimal_mark(text) == "?":
-                self._number_marks.clear()
-
     def _narrow(self, cells: Sequence[str], *, are_plain: bool) -> None:
         """Rule out each data type that can't hold all of these cells. `are_plain`: they match `_PLAIN_NUMBERS`."""
-        counts_cells = self._is_sheet or bool(self._number_marks)  # otherwise each distinct cell is enough
-        filled = list(filter(None if are_plain else _is_filled, cells if counts_cells else set(cells)))
+        filled = self._filled(cells, are_plain=are_plain)
         self._has_values |= bool(filled)
-        if self._is_sheet:
-            self._narrow_sheet(filled)
         texts = list(map(str.strip, filled))
         distinct = set(texts)
         if self._has_only_dated_ids:
@@ -313,21 +295,25 @@ class CellSurvey:
         if self._number_marks and not all(map(_WHOLE_NUMBER.fullmatch, distinct)):
             self._narrow_numbers(distinct, are_plain=are_plain)
 
+    def _filled(self, cells: Sequence[str], *, are_plain: bool) -> list[str]:
+        """Return the cells that have a value. Only numbers are counted, so otherwise each distinct cell is enough."""
+        return list(filter(None if are_plain else _is_filled, cells if self._number_marks else set(cells)))
+
     def _narrow_numbers(self, cells: Collection[str], *, are_plain: bool) -> None:
         """Rule out each decimal mark with which some of these cells are no numbers. Not all of them are whole."""
         text = _joined(cells)
         if self.needs_proof and self._has_codes(text, are_plain=are_plain):
             self._number_marks.clear()
-        if self._is_sheet and all(map(_is_float, cells)):
-            self._has_fraction["."] |= any(abs(read_float(cell)) > LARGEST_INT for cell in cells)
-        elif self._is_sheet or self._is_key:
-            self._number_marks.clear()
-        else:
-            for mark in list(self._number_marks):
-                if not (are_plain and mark == ".") and not all(is_number(cell, mark) for cell in cells):
-                    self._number_marks.remove(mark)
+        self._narrow_marks(cells, are_plain=are_plain)
         for mark in self._number_marks:
             self._has_fraction[mark] |= mark in text or "e" in text or "E" in text
+
+    def _narrow_marks(self, cells: Collection[str], *, are_plain: bool) -> None:
+        if self._is_key:
+            self._number_marks.clear()
+        for mark in list(self._number_marks):
+            if not (are_plain and mark == ".") and not all(is_number(cell, mark) for cell in cells):
+                self._number_marks.remove(mark)
 
     def _has_codes(self, text: str, *, are_plain: bool) -> bool:
         """Return True if joined cells may only resemble numbers. A column with both 1.9 and 1.10 has versions."""
@@ -374,14 +360,17 @@ class CellSurvey:
 
     def data_type(self, decimal: str) -> str:
         """Return the data type that fits all cells, given the decimal mark. A column without values is `text`."""
-        mark = "." if self._is_sheet else decimal
         if not self._has_values or (self._has_only_dated_ids and not self._has_only_amounts):
             return "text"
         if self._date_format and "date" in self._tests:  # such as 20240325
             return "date"
-        if mark in self._number_marks and (self._has_typed_cells or not self._is_sheet):
+        if mark := self._mark_of_numbers(decimal):
             return "number" if self._has_fraction[mark] else "int"
         return next(iter(self._tests), "text")
+
+    def _mark_of_numbers(self, decimal: str) -> str | None:
+        """Return the decimal mark with which all cells are numbers, or None if they are not."""
+        return decimal if decimal in self._number_marks else None
 
     def fits(self, data_type: str, decimal: str, cell: str) -> bool:
         """Return True if a cell that the survey did not see is valid for the detected `data_type`."""
@@ -421,15 +410,47 @@ class CellSurvey:
         return Note(f"{text}. To store numbers, correct that cell, or create the class first")
 
 
-def _line_of_stray(lines: Sequence[int], cells: Sequence[str], *, is_sheet: bool) -> int | None:
-    """Return the line of the first cell that is no number, if most are. In a sheet, a text cell may be that one."""
-    filled = [(line, cell) for line, cell in zip(lines, cells, strict=True) if _is_filled(cell)]
-    others = [(line, cell) for line, cell in filled if not any(is_number(cell.strip(), mark) for mark in ".,")]
-    if 2 * len(others) >= len(filled):
-        return None
-    if is_sheet and not others:
-        others = [(line, cell) for line, cell in filled if not isinstance(cell, TypedCell)]
-    return others[0][0] if others else None
+class SheetSurvey(CellSurvey):
+    """Surveys a column of a sheet, in which numbers, dates and booleans are `TypedCell`s, and the rest are texts."""
+
+    def __init__(
+        self, name: str, data_type: str | None, options: Mapping[str, Any], *, is_key: bool, proves: bool = False
+    ) -> None:
+        super().__init__(name, data_type, options, is_key=is_key)
+        self._proves = proves  # the texts of a sheet prove only dates
+        self._reads_dates = (proves or self._date_format is not None) and not is_key
+        self._has_typed_cells = False
+        if self.is_new:
+            self._number_marks = {"."}
+            self._tests = {**_TESTS, "date": self._may_be_date}
+
+    def _odd_numbers(self, cells: Sequence[Example]) -> list[int]:
+        return [line for line, cell in cells if not isinstance(cell, TypedCell)]
+
+    def _filled(self, cells: Sequence[str], *, are_plain: bool) -> list[str]:
+        """Also rule out data types because of text cells. One such as "12" or "2.5" does not rule out numbers."""
+        filled = list(filter(None if are_plain else _is_filled, cells))
+        texts = [cell for cell in filled if not isinstance(cell, TypedCell)]
+        self._has_typed_cells |= len(texts) < len(filled)
+        if texts and (self._is_key or not self._reads_strings):
+            kept = {"text[]", "number[]", "date"} if self._reads_dates else {"text[]", "number[]"}
+            self._tests = {name: test for name, test in self._tests.items() if name in kept}
+        for text in texts if self._number_marks else ():
+            is_plain = is_number(text, ".") if self._reads_strings else _SHORTEST_NUMBER.fullmatch(text)
+            if not is_plain or decimal_mark(text) == "?":
+                self._number_marks.clear()
+        return filled
+
+    def _narrow_marks(self, cells: Collection[str], *, are_plain: bool) -> None:
+        del are_plain
+        if all(map(_is_float, cells)):
+            self._has_fraction["."] |= any(abs(read_float(cell)) > LARGEST_INT for cell in cells)
+        else:
+            self._number_marks.clear()
+
+    def _mark_of_numbers(self, decimal: str) -> str | None:
+        del decimal
+        return "." if self._number_marks and self._has_typed_cells else None
 
 
 def _joined(cells: Collection[str]) -> str:
