@@ -178,7 +178,7 @@ def _are_new(read: ReadPart) -> bool:
         return True
     if destination.knows_class and not destination.may_have_objects:
         return True
-    return not (destination.reader.uuids.has_key or plan.layout.has_instances)
+    return not destination.reader.uuids.may_find_objects
 
 
 class ReplacedRows:

@@ -84,7 +84,7 @@ class StoredRows:
     def is_needed(self) -> bool:
         """True if the rows of the newest plan may stand for stored objects that must be read."""
         main = self._job.main
-        may_find_objects = main.reader.uuids.has_key or main.plan.has_dumped_uuids or main.plan.layout.has_instances
+        may_find_objects = main.reader.uuids.may_find_objects or main.plan.has_dumped_uuids
         return (self._applies and may_find_objects) or self._may_reuse(main) or self._ahead.applies_to(main)
 
     @property
