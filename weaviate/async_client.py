@@ -92,6 +92,8 @@ class AsyncClient(AsyncClientMembers["AsyncioTransport", AsyncRestT_co]):
         server, connection = self._server, self._connection.origin
         with HiddenSecrets():
             connection.open(await _open_transport(server, self._config))
+        if server.database is not None:
+            self._take_address(server)
         transports = partial(_provider_transports, server)
         steps = startup.start(connection, self._auth, transports, self._startup_period)
         try:
@@ -111,13 +113,13 @@ class AsyncClient(AsyncClientMembers["AsyncioTransport", AsyncRestT_co]):
 async def _open_transport(server: ServerArguments, config: Config) -> AsyncTransport:
     if server.is_local:
         return ThreadTransport(await asyncio.to_thread(server.open_transport, config))
-    transport = _network_transport(server, config)
     if server.database is None:
-        return transport
+        return _network_transport(server, config)
     from weaviate.embedded.database import AsyncEmbeddedTransport
 
+    transport = AsyncEmbeddedTransport(server.database, partial(_network_transport, server, config))
     await asyncio.to_thread(server.database.start)
-    return AsyncEmbeddedTransport(server.database, transport)
+    return transport
 
 
 def _network_transport(server: ServerArguments, config: Config) -> AsyncTransport:

@@ -36,8 +36,9 @@ class EmbeddedOptions:
 
     `version` is a release such as "1.41.3" or "1.41.0-rc.0", "latest", or the URL of a .tar.gz or .zip archive with the
     binary. By default, a data folder is opened by the version that wrote it, and a new one by 1.41.3. A folder of
-    1.39.0 goes to 1.39.18. If the environment variable `WEAVIATE_BINARY` is set, that binary runs instead.
-    Port 0 picks a free port.
+    1.39.0 goes to 1.39.18, and one that another client wrote needs `version` once. If the environment variable
+    `WEAVIATE_BINARY` is set, that binary runs instead.
+    Port 0 picks a free port, or the port at which the folder's server already runs.
     If `grpc_port` is in use, for example by another embedded server, the server takes a free port.
     `additional_env_vars` override the environment variables that the server gets by default.
 

@@ -15,6 +15,7 @@ from pathlib import Path
 arguments = dict(zip(sys.argv[1::2], sys.argv[2::2], strict=False))
 behaviour = os.environ.get("FAKE", "")
 data = Path(os.environ["PERSISTENCE_DATA_PATH"])
+(data / "schema.db").touch()
 (data / "pid").write_text(str(os.getpid()))
 (data / "environment.json").write_text(json.dumps(dict(os.environ)))
 (data / "arguments.json").write_text(json.dumps(sys.argv[1:]))

@@ -37,8 +37,8 @@ def run(tmp_path, folder, monkeypatch):
         binary.chmod(0o755)
 
     def run(**options):
-        options = {"port": 0, "grpc_port": 0, **options}
-        embedded = EmbeddedOptions(persistence_data_path=str(folder), binary_path=str(tmp_path), **options)
+        options = {"persistence_data_path": str(folder), "port": 0, "grpc_port": 0, **options}
+        embedded = EmbeddedOptions(binary_path=str(tmp_path), **options)
         with weaviate.Client(embedded_options=embedded) as client:
             environment = json.loads((folder / "environment.json").read_text())
             return client.get_meta()["version"], environment["CLUSTER_HOSTNAME"]
@@ -88,16 +88,55 @@ def test_a_binary_from_a_url_is_used_again(run, folder):
     assert json.loads((folder / "weaviate-embedded.json").read_text())["version"] == VERSIONS[-1]
 
 
-@pytest.mark.parametrize(("raft", "version"), [(True, "1.39.18"), (False, "1.23.0")])
+@pytest.mark.parametrize("data", ["schema.db", "raft/raft.db"])
 @pytest.mark.parametrize("note", [None, "", "[]", '{"version": 5}'])
-def test_data_without_a_note_keeps_the_minor_version_that_was_the_default(run, folder, raft, version, note):
-    (folder / "schema.db").touch()
-    if raft:
-        (folder / "raft").mkdir()
+def test_data_of_an_unknown_version_is_refused_each_time(run, folder, data, note):
+    (folder / data).parent.mkdir(exist_ok=True)
+    (folder / data).touch()
     if note is not None:
         (folder / "weaviate-embedded.json").write_text(note)
 
-    assert run()[0] == version
+    for _ in range(2):
+        with pytest.raises(WeaviateStartUpError, match=r"unknown Weaviate version.*version=.*persistence_data_path="):
+            run()
+
+    assert not (folder / "pid").exists()
+
+
+def test_data_of_an_unknown_version_needs_its_version_once(run, folder):
+    (folder / "schema.db").touch()
+
+    assert [run(version="1.23.0")[0], run()[0]] == ["1.23.0", "1.23.0"]
+
+
+def test_a_named_binary_opens_data_of_an_unknown_version(run, folder, tmp_path, monkeypatch):
+    (folder / "schema.db").touch()
+    monkeypatch.setenv("WEAVIATE_BINARY", str(next(tmp_path.glob("weaviate-v1.30.0-*"))))
+
+    assert run()[0] == "1.30.0"
+
+
+def test_the_data_of_a_failed_first_start_has_a_known_version(run):
+    with pytest.raises(WeaviateStartUpError, match="exit code 7"):
+        run(version="1.30.0", additional_env_vars={"FAKE": "die"})
+
+    assert run()[0] == "1.30.0"
+
+
+def test_the_version_stays_with_data_that_a_variable_has_moved(run, folder, tmp_path):
+    moved = {"persistence_data_path": tmp_path / "other", "additional_env_vars": {"PERSISTENCE_DATA_PATH": str(folder)}}
+
+    run(version="1.30.0", **moved)
+
+    assert [run(**moved)[0], run()[0]] == ["1.30.0", "1.30.0"]
+
+
+def test_the_note_of_moved_data_is_found_where_earlier_releases_left_it(run, folder, tmp_path):
+    moved = {"persistence_data_path": tmp_path / "other", "additional_env_vars": {"PERSISTENCE_DATA_PATH": str(folder)}}
+    run(version="1.30.0", **moved)
+    (folder / "weaviate-embedded.json").rename(tmp_path / "other" / "weaviate-embedded.json")
+
+    assert run(**moved)[0] == "1.30.0"
 
 
 @pytest.mark.parametrize("file", ["raft/raft.db", "raft/snapshots/1-2-3/state.bin", "schema.db"])
@@ -105,7 +144,7 @@ def test_the_name_of_the_node_is_found_in_data_without_a_note(run, folder, file)
     (folder / file).parent.mkdir(parents=True, exist_ok=True)
     (folder / file).write_bytes(b'\x00\xff"Embedded_at_8079"\x00')
 
-    assert run()[1] == "Embedded_at_8079"
+    assert run(version=DEFAULT)[1] == "Embedded_at_8079"
 
 
 def test_the_node_keeps_its_name_with_any_port(run):
@@ -114,12 +153,12 @@ def test_the_node_keeps_its_name_with_any_port(run):
     assert names == ["mine", "mine"]
 
 
-def test_a_version_that_is_not_there_is_named_with_the_way_to_upgrade(run, folder, monkeypatch):
+def test_a_version_that_is_not_there_is_named_with_the_way_to_upgrade(run, monkeypatch):
     def fail(*_):
         raise WeaviateStartUpError("can't download the embedded server")
 
+    run(version="1.23.0")
     monkeypatch.setattr("weaviate.embedded.download.find_binary", fail)
-    (folder / "schema.db").touch()
 
     with pytest.raises(WeaviateStartUpError, match=r"Weaviate 1.23.0 wrote the data in .* pass a version to Embedded"):
         run()

@@ -341,8 +341,10 @@ def test_the_server_of_the_same_folder_is_joined(binary, options, names_port, be
 
 
 @runs_embedded_server
-def test_programs_that_start_at_once_share_one_server(binary, options):
-    [options.port] = free_ports(1)
+@pytest.mark.parametrize("names_port", [True, False])
+def test_programs_that_start_at_once_share_one_server(binary, options, names_port):
+    if names_port:
+        [options.port] = free_ports(1)
     databases = [EmbeddedDB(options) for _ in range(4)]
 
     with ThreadPoolExecutor(4) as pool:
@@ -350,7 +352,31 @@ def test_programs_that_start_at_once_share_one_server(binary, options):
 
     [owner] = [database for database in databases if database.process]
     assert all(database.is_running() for database in databases)
+    assert {database.url for database in databases} == {owner.url}
     owner.stop()
+
+
+@runs_embedded_server
+def test_asyncio_clients_that_chose_their_ports_before_any_start_share_one_server(binary, options):
+    async def main():
+        first, second = (weaviate.AsyncClient(embedded_options=options) for _ in range(2))
+        async with first, second:
+            assert await second.schema.get() == {"classes": []}
+            assert repr(second) == repr(first)
+
+    asyncio.run(main())
+
+
+@runs_embedded_server
+def test_a_client_with_port_0_follows_its_server_to_the_port_of_a_later_program(binary, options):
+    with weaviate.Client(embedded_options=options):
+        joined = weaviate.Client(embedded_options=options)
+
+    with joined, weaviate.Client(embedded_options=options):
+        pid = pid_of(options)
+
+        assert joined.schema.get() == {"classes": []}
+        assert pid_of(options) == pid
 
 
 @runs_embedded_server
