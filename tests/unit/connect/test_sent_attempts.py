@@ -128,3 +128,47 @@ def test_a_generation_is_not_paid_for_again_after_a_timeout_of_a_proxy(server, c
         builder.do()
 
     assert len(generations) == 1
+
+
+WRITES = {
+    "create": lambda client: client.data_object.create({"title": "Moons"}, "Article"),
+    "update": lambda client: client.data_object.update({"title": "Moons"}, "Article", ONE),
+}
+each_write = pytest.mark.parametrize("write", WRITES.values(), ids=WRITES)
+
+
+def titles(client):
+    return [item["properties"]["title"] for item in iterate(client)]
+
+
+@each_write
+@pytest.mark.parametrize("failure", ["refused", "unreachable"])
+def test_any_write_that_was_never_sent_is_retried(server, client, write, failure):
+    server.fail(failure, seconds=1)
+
+    write(client)
+
+    assert titles(client).count("Moons") == 1
+
+
+@each_write
+def test_a_write_is_not_retried_once_it_was_sent(server, client, write):
+    server.fail("refused", "lost")
+
+    with pytest.raises(WeaviateConnectionError, match="lost") as caught:
+        write(client)
+
+    assert (caught.value.attempts, caught.value.sent) == (2, True)
+
+
+@each_write
+@pytest.mark.parametrize(("retry", "attempts"), [(None, 3), (False, 1), (weaviate.Retry(attempts=1), 2)])
+def test_a_write_to_a_server_that_is_down_gets_the_retries_of_a_read(server, client, write, retry, attempts):
+    server.fail("refused")
+    started = server.clock.now
+
+    with pytest.raises(WeaviateConnectionError, match="refused") as caught:
+        write(client.with_options(retry=retry))
+
+    assert (caught.value.attempts, caught.value.sent) == (attempts, False)
+    assert server.clock.now - started <= 1.5
