@@ -9,6 +9,7 @@ from collections.abc import Callable, Collection
 
 from weaviate._core.definitions import (
     dropped_vectors,
+    module_of,
     properties_by_name,
     section,
     vector_title,
@@ -71,12 +72,19 @@ def _orphaned_modules(stored: JsonObject, planned: JsonObject) -> set[str]:
     return {name for item in properties_by_name(stored).values() for name in section(item, "moduleConfig")} & lost
 
 
-def describe_drop(vectors: Collection[str]) -> str:
-    """Return what other programs notice of a drop in place."""
+def describe_drop(vectors: Collection[str], stored: JsonObject) -> str:
+    """Return what other programs notice of a drop in place from the class `stored`.
+
+    The server copies an object's own vectors into a patch, also a dropped one, and then finds no index for it:
+    https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/objects/merge.go#L273-L290
+    """
+    declared = vectors_by_name(stored)
+    has_own = any(module_of(declared[vector]) == "none" for vector in vectors)
+    blocks_updates = has_own and declared.keys() - set(vectors)
     return (
         f"Searches and writes with {' or '.join(map(vector_title, vectors))} fail at once. The values are discarded, "
         "and only a backup keeps them. A server takes half a minute or more to remove them, and the run waits for that."
-    )
+    ) + (" Until then, an update that changes another vector can fail too." if blocks_updates else "")
 
 
 def drop_vectors(name: str, wanted: WantedClass) -> Flow[None]:

@@ -146,6 +146,20 @@ def test_an_interrupted_drop_is_named_and_the_next_plan_has_the_rest(client, url
     ]
 
 
+def test_the_plan_and_the_error_say_that_a_drop_holds_up_updates_of_another_vector(client, url):
+    fill(client, wanted("Note", "old", "new"))
+    (plan,) = client.schema.diff(wanted("Note", "new"), drop=["Note.old"]).classes
+    httpx.delete(f"{url}/v1/schema/Note/vectors/old/index").raise_for_status()
+
+    with pytest.raises(WeaviateBaseError, match=r"dropping the vector old.*data_object\.replace"):
+        client.data_object.update({"n": 7}, "Note", uid(0), vector={"new": [2, 9]})
+    client.data_object.update({"n": 7}, "Note", uid(1))
+    client.data_object.replace({"n": 7}, "Note", uid(0), vector={"new": [2, 9]})
+
+    assert "an update that changes another vector can fail too" in plan.effects[0]
+    assert vectors_of(client, "Note")[uid(0)] == {"new": [2, 9]}
+
+
 @pytest.mark.parametrize("name", ["Note", "Other"])
 def test_the_vector_stays_if_the_server_rejects_another_change(client, name):
     fill(client, wanted("Note", "old", "new"))
