@@ -50,7 +50,7 @@ _POLL_SECONDS = 1.0
 _QUIET_SECONDS = 5.0
 """How long objects must stay missing if the client has seen no cut. Their request may wait behind others."""
 
-ON_ISLAND = "it is stored, but a cut has parted it from the rest of an hnsw graph. Rebuild the index"
+ON_ISLAND = "it is stored, but it is parted from the rest of an hnsw graph. Rebuild the index"
 _LOG = logging.getLogger("weaviate")
 
 

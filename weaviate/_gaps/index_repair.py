@@ -7,7 +7,7 @@ only `schema.repair_index` patches, and a migration in its private copy, to whic
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import partial
 from itertools import islice
 from typing import TYPE_CHECKING, Any
@@ -31,16 +31,18 @@ from weaviate.exceptions import WeaviateBaseError
 from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from weaviate._gaps.index_searches import VectorIndex
+    from weaviate._gaps.index_searches import Probe, VectorIndex
 
 
 _REPAIRS_PER_ROUND = 20
 _REPAIRS_AT_ONCE = 4
+_MOST_LISTED = 1000
 
 _ISLAND_ROUNDS = 8
 """An object that is written again can join what is left of its island. Each round leaves a small part of it."""
 
 _UNREPAIRED = "it is stored, but a vector index lacks it, and writing it again does not repair that"
+_UNLINKED = "it is stored, but an hnsw graph does not link it to the other objects. Rebuild the index"
 _RACED = "another program changed it during the repair, which may have undone its new vector. Write it again"
 _LOG = logging.getLogger("weaviate")
 
@@ -73,8 +75,9 @@ class IndexRepair(IndexGaps):
             # The graphs come first, because the gaps would join their islands.
             failed |= yield from self._repair_graphs(gaps, missing, uuids)
             failed |= yield from self._close_gaps(gaps, missing)
-        elif self._occasion == "call":
-            failed |= yield from self._repair_last_request(gaps, uuids)
+        if self._occasion == "call" and not failed:
+            for index in self._probed_graphs(gaps):
+                failed |= yield from self._repair_small_graph(index, uuids)
         if repaired := sum(uuid not in failed for uuid in islice(self.rewritten, before, None)):
             _LOG.warning("%s: repaired %s that a vector index lacked", self._name, count_text(repaired))
         return failed
@@ -110,22 +113,34 @@ class IndexRepair(IndexGaps):
             failed |= yield from self._repair_graph(index, [uuid for uuid in suspects if uuid not in lacking], uuids)
         return failed
 
-    def _repair_last_request(self, indexes: Iterable[VectorIndex], uuids: Collection[str]) -> Flow[dict[str, str]]:
-        """Repair the newest objects of a small class that a search misses, although no gap points to them.
+    def _repair_small_graph(self, index: VectorIndex, uuids: Collection[str]) -> Flow[dict[str, str]]:
+        """Repair the objects of a small class that a search misses, although no gap points to them.
 
-        A crash can end the log of a graph between its last nodes and their links.
+        A crash can end the log of a graph between its last nodes and their links. And after a restart, no search passes
+        through the node of a deleted object. An object that is written again can take the only link to another one, so
+        each round looks at the whole class.
         """
-        failed: dict[str, str] = {}
-        for index in self._probed_graphs(indexes):
-            if unreached := (yield from index.unreached(uuids)):
-                times = yield from self._searches.update_times(list(uuids))
-                latest = max(times.values(), key=lambda time: int(str(time)), default=None)
-                suspects = [uuid for uuid in unreached if times.get(uuid) == latest]
-                failed |= yield from self._repair_graph(index, suspects, uuids)
-        return failed
+        unreached = yield from index.unreached(uuids)
+        if not (yield from index.stored(unreached)):
+            return {}
+        probes = yield from index.probe_after_cut(list(uuids))
+        left = _unlinked(probes) | {uuid: _UNLINKED for uuid, probe in probes.items() if probe.is_missed}
+        for _ in range(_ISLAND_ROUNDS):
+            if not left:
+                break
+            if failed := (yield from self._rewrite_all(list(left))):
+                return failed
+            yield from self._queue.wait()
+            yield from index.unreached(uuids)
+            left = _unlinked((yield from index.probe_after_cut(list(uuids))))
+        return left
 
     def _repair_graph(self, index: VectorIndex, suspects: list[str], uuids: Collection[str]) -> Flow[dict[str, str]]:
-        """Write the islands and the objects that a probe misses again, until no probe ends on an island."""
+        """Write the islands and the objects that a probe misses again, until no probe ends on an island.
+
+        `repair_index` also goes on until no probe misses its object.
+        """
+        is_strict = self._occasion == "call"
         for _ in range(_ISLAND_ROUNDS):
             probes = yield from index.probe_after_cut(suspects)
             missed = [uuid for uuid, probe in probes.items() if probe.is_missed]
@@ -137,12 +152,14 @@ class IndexRepair(IndexGaps):
             # The node that has begun an island is a suspect. Once it is gone, the others can leave.
             members = sorted(island, key=lambda member: member not in probes)
             failed = yield from self._rewrite_all(list(dict.fromkeys(members + missed)))
-            if failed or not island:
+            if failed or not (island or (is_strict and _unlinked(probes))):
                 return failed
             yield from self._queue.wait()
+            if is_strict:
+                yield from index.unreached(uuids)
             suspects = list(dict.fromkeys(members + missed + stranded))
         probes = yield from index.probe_after_cut(suspects)
-        return {member: ON_ISLAND for probe in probes.values() for member in probe.island}
+        return _unlinked(probes) if is_strict else _on_islands(probes)
 
     # Writes
 
@@ -216,16 +233,28 @@ class IndexRepair(IndexGaps):
         expect((yield patch), "Repair object", 204, 404)
 
 
+def _on_islands(probes: Mapping[str, Probe]) -> dict[str, str]:
+    return {member: ON_ISLAND for probe in probes.values() for member in probe.island}
+
+
+def _unlinked(probes: Mapping[str, Probe]) -> dict[str, str]:
+    """Return the reason for each object on an island, and then for each that needs links."""
+    return _on_islands(probes) | {uuid: _UNLINKED for uuid, probe in probes.items() if probe.needs_links}
+
+
 def _patch_from(old: ObjectContent, new: ObjectContent) -> JsonObject:
     """Return the fields of a patch: the properties that differ, and all vectors, so that none is computed again."""
     properties = {name: value for name, value in new.properties.items() if value != old.properties[name]}
     return {"properties": properties, **vector_fields(new.vectors)}
 
 
-def first_failure(failed: dict[str, str]) -> str:
-    """Return a sentence for the result of `IndexRepair.repair`, which must not be empty."""
-    uuid, reason = next(iter(failed.items()))
-    return f"{count_text(len(failed))} could not be repaired. The first is {uuid}: {reason}"
+def _describe_failures(failed: dict[str, str]) -> str:
+    """Return a text for the result of `IndexRepair.repair`, which must not be empty."""
+    (uuid, reason), *others = failed.items()
+    text = f"{count_text(len(failed))} could not be repaired. The first is {uuid}: {reason}"
+    listed = ", ".join(uuid for uuid, _ in others[:_MOST_LISTED])
+    more = f", and {len(others) - _MOST_LISTED} more" if len(others) > _MOST_LISTED else ""
+    return f"{text.rstrip('.')}. The others are {listed}{more}" if others else text
 
 
 def repair_class(connection: BaseConnection, name: str, tenant: str | None) -> Flow[list[str]]:
@@ -254,8 +283,9 @@ def repair_class(connection: BaseConnection, name: str, tenant: str | None) -> F
         while (page := (yield from reader.next_page())) and has_indexes:  # the first page raises for a wrong tenant
             uuids.extend([item["id"] for item in page])
             advance(len(page))
-    if failed := (yield from repair.repair(uuids)):
-        raise WeaviateBaseError(f"Repair the vector index of {name}: {first_failure(failed)}")
+    failed = yield from repair.repair(uuids)
     if repair.rewritten:
         yield from try_to_flush(connection, repair.class_name, {tenant: repair.rewritten})
+    if failed:
+        raise WeaviateBaseError(f"Repair the vector index of {name}: {_describe_failures(failed)}")
     return sorted(repair.rewritten)  # their repairs ran side by side, in no fixed order

@@ -187,11 +187,19 @@ class Probe(NamedTuple):
     * `is_missed`: the search has left the object out, although it should be among the results.
     * `has_node`: a search with a filter does find the missed object in a graph, so it lacks only its links.
     * `island`: the uuids of the island on which the search has ended. It proves nothing about the object then.
+    * `is_outranked`: many others are nearer to the object than it is itself, as the distance `dot` allows. Even a
+      healthy graph may have no link to it.
     """
 
     is_missed: bool = False
     has_node: bool = False
     island: Collection[str] = ()
+    is_outranked: bool = False
+
+    @property
+    def needs_links(self) -> bool:
+        """True if the object is missed, and a healthy graph would find it."""
+        return self.is_missed and not self.is_outranked
 
 
 class VectorIndex:
@@ -208,6 +216,7 @@ class VectorIndex:
         self._is_sampled = False
         self._mainland: Collection[str] = ()  # the results of a wide probe that has not ended on an island
         self._unreached: list[str] = []  # the objects of a small class that are not among those results
+        self._is_small = False  # True if all objects fit into one result
         config = section(settings, "vectorIndexConfig")
         kind = settings.get("vectorIndexType")
         reads_objects = kind == "hfresh" or indexes_each_row(settings)
@@ -271,6 +280,8 @@ class VectorIndex:
         """
         if len(uuids) >= self._searches.most:
             return []
+        self._mainland = ()  # a repair may have changed it
+        self._is_small = True
         yield from self.find_mainland([])
         self._unreached = [uuid for uuid in uuids if self._mainland and uuid not in self._mainland]
         return self._unreached
@@ -348,7 +359,7 @@ class VectorIndex:
         if uuid in near and not self._may_be_island(near, limit):
             # An upper layer can lead to a node that nothing links to. Only the searches that start there find it.
             is_missed = uuid in self._unreached and _belongs_among(near[uuid], near.values())
-            return Probe(is_missed=is_missed, has_node=True)
+            return Probe(is_missed=is_missed, has_node=True, is_outranked=_is_outranked(near[uuid], near.values()))
         near = yield from self._near(uuid, _PAGE_SIZE)
         if self._may_be_island(near, _PAGE_SIZE):
             # Dead vectors shorten a result too, and equal vectors link only to each other. No write repairs those.
@@ -358,11 +369,17 @@ class VectorIndex:
         if uuid in near:
             return Probe()
         own = yield from self._own_distance(uuid)
-        return Probe(is_missed=_belongs_among(own, near.values()), has_node=self.is_graph and own is not None)
+        return Probe(
+            is_missed=_belongs_among(own, near.values()),
+            has_node=self.is_graph and own is not None,
+            is_outranked=_is_outranked(own, near.values()),
+        )
 
     def _may_be_island(self, near: Collection[str], limit: int) -> bool:
         is_short = len(near) < min(limit, self._searches.most) and len(near) < len(self._mainland)
-        return is_short and not any(uuid in self._mainland for uuid in near)
+        # Links can lead onto an island, but not back. That shows only if the mainland is the whole graph.
+        is_dead_end = self._is_small and 2 * len(near) <= len(self._mainland)
+        return is_short and (is_dead_end or not any(uuid in self._mainland for uuid in near))
 
     def _own_distance(self, uuid: str) -> Flow[float | None]:
         """Return the distance of an object from itself, or None if the index has none."""
@@ -425,6 +442,10 @@ def _belongs_among(own: float | None, distances: Collection[float]) -> bool:
     if twins >= _MANY_TWINS:
         return False
     return own is None or len(distances) < _NARROW or own < max(distances)
+
+
+def _is_outranked(own: float | None, distances: Collection[float]) -> bool:
+    return own is not None and sum(distance < own for distance in distances) >= _NARROW
 
 
 def _by_lower_case(uuids: Sequence[str]) -> JsonObject:

@@ -5,6 +5,7 @@
 
 import asyncio
 import json
+import re
 from itertools import chain, repeat
 
 import pytest
@@ -188,12 +189,46 @@ def test_healthy_places_get_one_search_each_and_no_write():
 # Nodes without links
 
 
-def test_only_the_objects_of_the_cut_request_are_probed():
+def test_only_the_objects_of_the_cut_request_are_probed_if_no_others_lack_links():
     server = damaged(38, 39)
-    server.unlinked.update(uids(3, 37))
+    server.unlinked.add(uid(37))
 
     assert repair(server) == uids(37, 38, 39)
     assert probed(server) == set(uids(0, *range(20, 39)))  # wide searches start at the first object and the first gap
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
+@pytest.mark.parametrize("gaps", [(), (39,)])
+def test_objects_of_any_request_get_their_links_in_a_small_class(gaps):
+    server = damaged(*gaps)
+    server.unlinked.update(uids(3, 7, 37))
+
+    assert (repair(server), server.unlinked) == (uids(3, 7, 37, *gaps), set())
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
+def test_the_error_has_the_uuid_of_each_object_that_stays_without_links():
+    server = damaged()
+    server.unlinked.update(uids(3, 7, 37))
+    server.heals = False
+
+    with pytest.raises(WeaviateBaseError, match=r"3 objects could not be repaired.*Rebuild the index") as raised:
+        repair(server)
+
+    assert re.findall(r"[0-9a-f-]{36}", str(raised.value)) == uids(3, 7, 37)
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
+def test_an_object_that_others_outrank_by_the_distance_dot_is_written_once_and_is_no_failure():
+    server = DamagedIndex(NOTES | {"vectorIndexConfig": {"distance": "dot"}})
+    server.fill([{"id": uid(number), "number": number, "vector": [40 - number, 1]} for number in range(40)])
+    server.unlinked.add(uid(20))
+    server.heals = False
+
+    assert (repair(server), server.patched()) == (uids(20), uids(20, 20))
 
 
 @pytest.mark.stress
@@ -260,7 +295,8 @@ def test_a_probe_excuses_a_missing_object_only_if_many_have_its_vector(twins, re
 
 @pytest.mark.stress
 @pytest.mark.each_commit
-def test_a_node_that_no_probe_reaches_gets_no_write_without_a_sign_of_a_cut():
+def test_in_a_large_class_a_node_that_no_probe_reaches_gets_no_write_without_a_sign_of_a_cut(monkeypatch):
+    monkeypatch.setattr("weaviate._gaps.index_searches._PAGE_SIZE", 30)
     server = damaged(definition=WALKED)
     server.unlinked.add(uid(5))
 
