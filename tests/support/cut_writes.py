@@ -293,14 +293,17 @@ def skip_waits(monkeypatch):
     monkeypatch.setattr("weaviate._gaps.index_queue._POLL_SECONDS", 0.0)
 
 
-def crash_after_first_batch(server, lost, name="Note"):
-    """Let a `DamagedIndex` be unavailable for one request after it has stored an object of `lost`, and come back without them."""
+def crash_after_first_batch(server, lost, name="Note", wait=None):
+    """Let a `DamagedIndex` be unavailable for one request after it has stored an object of `lost`, and come back without them.
+
+    With `wait`, no request fails. That function lets the time of the restart pass.
+    """
 
     def fault(_):
         if server.near.schema.exists(name) and server.near.data_object.exists(lost[0], class_name=name):
             server.fault = lambda _: None
             server.gaps.update(lost)
-            return answer(503)
+            return wait() if wait else answer(503)
         return None
 
     server.fault = fault

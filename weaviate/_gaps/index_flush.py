@@ -10,6 +10,9 @@ written, in pages within that limit.
 
 Such a filter would delete objects if a proxy dropped `dryRun`. It is sent only after the server has confirmed that flag
 for a filter that matches nothing.
+
+A flush can't save what a crash before it has lost, and a restart between two requests fails none of them. So a job that
+has lasted as long as a restart also calls `find_lost_vectors`, after its flush.
 """
 
 import logging
@@ -21,7 +24,7 @@ from itertools import islice
 from weaviate._core.arguments import batched
 from weaviate._core.definitions import has_several_shards, section
 from weaviate._core.server_faults import FLUSH_NEEDS_MATCH
-from weaviate._gaps.index_gaps import checks_indexes
+from weaviate._gaps.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes
 from weaviate._server.catalog import Catalog
 from weaviate._server.own_permissions import may_delete, recent_permissions
 from weaviate._server.patience import may_pass
@@ -34,6 +37,9 @@ from weaviate.connect.retry import RetryPolicy
 from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError
 from weaviate.types import JsonObject
 
+_RESTART_SECONDS = 0.5
+"""A shorter job can't hide a restart. 1.41.3 needs about this much CPU time to start, and waits for no timer."""
+
 _TENANTS_AT_ONCE = 32
 _PAGES_AT_ONCE = 4
 _PAGE_SIZE = 1000
@@ -41,6 +47,7 @@ _SECONDS_AFTER_ERROR = 5.0
 
 _CONFIRMED_LIMIT = ("limit of a confirmed dry run",)
 _NOT_FLUSHED = "The vector indexes of %s were not flushed: %s"
+_NOT_CHECKED = "The vector indexes of %s were not checked: %s"
 _LOG = logging.getLogger("weaviate")
 
 
@@ -99,6 +106,42 @@ def try_to_flush(
     return True
 
 
+def find_lost_vectors(
+    connection: BaseConnection,
+    started: float,
+    name: str,
+    written: Mapping[str | None, Collection[str]],
+    definition: JsonObject | None = None,
+) -> Flow[dict[str | None, list[str]]]:
+    """Return by tenant the `written` uuids that an index lacks, if the server can have restarted since `started`.
+
+    `started` is a time of the connection's clock. Nothing points to a crash, so the check does not wait for queued
+    vectors, and its failure is only logged.
+    """
+    if connection.clock() - started < _RESTART_SECONDS or not (any(written.values()) and checks_indexes(connection)):
+        return {}
+    try:
+        definition = definition or (yield from read_class(name))
+        tenants = yield from _still_active(name, [each for each in written if written[each]], connection.apis.release)
+    except WeaviateBaseError as error:
+        _LOG.info(_NOT_CHECKED, name, error)
+        return {}
+
+    def find(tenant: str | None) -> Flow[list[str]]:
+        gaps = IndexGaps(connection, name, tenant, "import", definition=definition)
+        uuids = written[tenant]
+        try:
+            if len(uuids) <= _PAGE_SIZE and (yield from gaps.shows_all(list(uuids))):
+                return []
+            return (yield from gaps.find(uuids))
+        except CHECK_ERRORS as error:
+            _LOG.info(_NOT_CHECKED, name, error)
+            return []
+
+    missing = yield from concurrently([find(tenant) for tenant in tenants], _PAGES_AT_ONCE)
+    return {tenant: uuids for tenant, uuids in zip(tenants, missing, strict=True) if uuids}
+
+
 def flush_after_error(connection: BaseConnection, error: BaseException, outages: int, flush: Flow[None]) -> Flow[None]:
     """Run the `flush` of a job that ends with `error`, and give up at the first failure. The caller raises `error`.
 
@@ -124,7 +167,7 @@ def hurried_connection[ConnectionT: BaseConnection](connection: ConnectionT) -> 
 
 
 def _still_active(name: str, tenants: list[str | None], release: tuple[int, ...]) -> Flow[list[str | None]]:
-    """Leave out the tenants that were deactivated during a job. That has flushed them, and a delete could wake them."""
+    """Leave out the tenants that were deactivated during a job. That has flushed them, and a request can wake them."""
     if not any(tenants):
         return tenants
     if len(tenants) == 1:

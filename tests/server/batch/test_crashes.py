@@ -28,6 +28,7 @@ each_version = pytest.mark.parametrize(
     "version", [pytest.param(version, marks=pytest.mark.starts_server(version)) for version in servers.VERSIONS]
 )
 on_newest = pytest.mark.starts_server(servers.NEWEST)
+pytestmark = pytest.mark.usefixtures("timed_jobs")
 
 
 def notes(name, layout, data_type="int"):
@@ -177,6 +178,28 @@ def test_repair_index_mends_a_graph_whose_log_ends_between_a_node_and_its_links(
                 assert_searchable(client, "Note", tenant)
 
 
+@on_newest
+def test_repair_index_links_the_objects_of_a_class_that_has_shrunk_before_a_restart():
+    """After a restart, no search passes through the node of a deleted object."""
+    rows = [{"id": uid(number), "number": number, "vector": drawn_vector(number, 32)} for number in range(400)]
+    deleted = {"path": ["number"], "operator": "GreaterThanEqual", "valueInt": 20}
+    with servers.temporary(servers.NEWEST) as server:
+        with weaviate.Client(server.url) as client:
+            create(client, "Note", "Tenants")
+            for tenant in TENANTS:
+                client.batch.configure(batch_size=10, dynamic=False).import_objects(rows[::-1], "Note", tenant=tenant)
+                client.batch.delete_objects("Note", deleted, tenant=tenant)
+        server.database.stop()
+        server.database.ensure_running()
+
+        with weaviate.Client(server.url) as client:
+            assert any(missed_by_search(client, "Note", tenant) for tenant in TENANTS)
+            for tenant in TENANTS:
+                client.schema.repair_index("Note", tenant=tenant)
+
+                assert_searchable(client, "Note", tenant)
+
+
 def graph_logs(server, name, shard="*"):
     folder = Path(server.database.options.persistence_data_path, name.lower())
     return [log for log in folder.glob(f"{shard}/*.hnsw.commitlog.d/*") if log.stat().st_size]
@@ -188,12 +211,13 @@ def graph_logs(server, name, shard="*"):
 class CrashAfterBatch(httpx2.HTTPTransport):
     """Kills the server once it has acknowledged `count` batches of a class. It is back after one refused request.
 
+    Unless the crash `is_seen`, the server is back before the next request.
     The logs of the class's graphs are emptied. Usually they are empty, but a busy server may have flushed a part.
     """
 
-    def __init__(self, server, name, count):
+    def __init__(self, server, name, count, is_seen):
         super().__init__()
-        self.server, self.name, self.left = server, name, count
+        self.server, self.name, self.left, self.is_seen = server, name, count, is_seen
 
     def handle_request(self, request):
         try:
@@ -209,23 +233,29 @@ class CrashAfterBatch(httpx2.HTTPTransport):
                 kill(self.server)
                 for log in graph_logs(self.server, self.name):
                     log.write_bytes(b"")
+                if not self.is_seen:
+                    self.server.database.ensure_running()
         return response
 
 
 @contextmanager
-def crashing_client(server, name, count=1):
-    transport = CrashAfterBatch(server, name, count)
+def crashing_client(server, name, count=1, *, is_seen):
+    transport = CrashAfterBatch(server, name, count, is_seen)
     with weaviate.Client(server.url, transport=transport) as client:
         yield client
     assert transport.left <= 0
 
 
+seen_or_not = pytest.mark.parametrize("is_seen", [True, False], ids=["seen", "unseen"])
+
+
 @on_newest
-def test_an_import_that_outlasts_a_crash_names_the_repair_of_the_rows_that_it_stored_before():
+@seen_or_not
+def test_an_import_that_outlasts_a_crash_names_the_repair_of_the_rows_that_it_stored_before(is_seen):
     with servers.temporary(servers.NEWEST) as server, weaviate.Client(server.url) as reader:
         create(reader, "Note", "Shards")
 
-        with crashing_client(server, "Note") as client, pytest.raises(WeaviateBaseError) as raised:
+        with crashing_client(server, "Note", is_seen=is_seen) as client, pytest.raises(WeaviateBaseError) as raised:
             client.batch.import_objects(ROWS, "Note")
 
         assert "because the server crashed during the import: call schema.repair_index('Note')" in str(raised.value)
@@ -236,11 +266,12 @@ def test_an_import_that_outlasts_a_crash_names_the_repair_of_the_rows_that_it_st
 
 @on_newest
 @pytest.mark.parametrize(("alias", "new_class"), [(True, "Note_v2"), (False, "Note")], ids=["moved", "refilled"])
-def test_a_migration_that_outlasts_a_crash_repairs_what_it_stored_before(alias, new_class):
+@seen_or_not
+def test_a_migration_that_outlasts_a_crash_repairs_what_it_stored_before(alias, new_class, is_seen):
     with servers.temporary(servers.NEWEST) as server, weaviate.Client(server.url) as reader:
         import_rows(reader, "Note", "Tenants")
 
-        with crashing_client(server, new_class, 2) as client:  # the first tenant is done by then
+        with crashing_client(server, new_class, 2, is_seen=is_seen) as client:  # the first tenant is done by then
             client.schema.apply(notes("Note", "Tenants", "number"), alias=alias)
 
         for tenant in TENANTS:

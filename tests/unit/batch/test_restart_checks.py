@@ -7,9 +7,9 @@ import pytest
 import weaviate
 from tests.support.cut_writes import DamagedIndex, crash_after_first_batch, note_rows, refusing, skip_waits
 from tests.support.definitions import uid
-from tests.support.stand_ins import URL, AsyncTransport
-from weaviate.connect.transport import connection_error
-from weaviate.exceptions import WeaviateBaseError
+from tests.support.stand_ins import URL, AsyncTransport, Clock, answer
+from weaviate.connect.transport import Deadline, connection_error
+from weaviate.exceptions import BatchError, WeaviateBaseError
 
 ROWS = note_rows(30)
 ADVICE = r"miss 2 objects of Note, such as .*, because the server crashed .*: call schema.repair_index\('Note'\)"
@@ -100,3 +100,81 @@ def test_jobs_without_a_restart_make_no_search(server):
     client.batch.update_objects("Note", {"number": 1}, all_objects=True)
 
     assert server.searches() == []
+
+
+# A restart that fails no request
+
+
+@pytest.fixture
+def clock(monkeypatch, timed_jobs):
+    clock = Clock()
+    monkeypatch.setitem(weaviate.connect.Connection.__init__.__kwdefaults__, "clock", clock)
+    return clock
+
+
+def after_a_long_batch(server, clock, then):
+    """Let two seconds pass in the first batch. Later requests meet the fault `then`."""
+
+    def fault(request):
+        if request.method == "POST" and "/batch/objects" in request.target:
+            clock.sleep(2)
+            server.fault = then
+
+    server.fault = fault
+
+
+@pytest.mark.parametrize("lost", [(8, 9), (28, 29)], ids=["between batches", "before the flush"])
+def test_a_long_import_raises_for_the_vectors_that_an_unseen_crash_has_lost(server, clock, lost):
+    crash_after_first_batch(server, [uid(number) for number in lost], wait=lambda: clock.sleep(1))
+
+    with pytest.raises(WeaviateBaseError, match=ADVICE.replace("because", "probably because")) as raised:
+        import_in_batches(server)
+
+    assert raised.value.result.stored == 30
+
+
+@pytest.mark.parametrize(("seconds", "searches"), [(0.1, 0), (2, 1)])
+def test_only_a_long_import_pays_for_a_search(server, clock, seconds, searches):
+    def slow_batch(request):
+        if request.method == "POST" and "/batch/objects" in request.target:
+            clock.sleep(seconds)
+
+    server.fault = slow_batch
+
+    assert server.client().batch.import_objects([{"vector": row["vector"]} for row in ROWS], "Note").stored == 30
+    assert len(server.searches()) == searches
+
+
+def test_a_long_import_whose_key_may_not_search_does_not_log_that_the_server_was_away(server, clock, caplog):
+    caplog.set_level("INFO")
+    after_a_long_batch(server, clock, refusing("POST", "/graphql"))
+
+    assert server.client().batch.import_objects([{"vector": row["vector"]} for row in ROWS], "Note").stored == 30
+    assert [record.levelname for record in caplog.records if "not checked" in record.message] == ["INFO"]
+    assert "away" not in caplog.text
+
+
+def test_a_long_import_does_not_wait_for_queued_vectors(server, clock):
+    crash_after_first_batch(server, [uid(8), uid(9)], wait=lambda: clock.sleep(1))
+    server.queue = lambda: 2
+
+    assert import_in_batches(server).stored == 30
+
+
+def test_a_long_import_reports_a_rejected_vector_as_a_failed_row_and_not_as_a_crash(server, clock):
+    def reject_first_vector(request):
+        if request.method == "POST" and "/batch/objects" in request.target:
+            server.fault = lambda _: None
+            clock.sleep(2)
+            first, *others = server.local.send(request, Deadline()).json()
+            server.gaps.add(first["id"])
+            error = {"message": "insert to vector index: new node has a vector with length 3"}
+            return answer(200, [first | {"result": {"errors": {"error": [error]}}}, *others])
+        return None
+
+    server.fault = reject_first_vector
+
+    with pytest.raises(BatchError, match="insert to vector index") as raised:
+        server.client().batch.import_objects(ROWS, "Note")
+
+    assert [item.uuid for item in raised.value.result.failed] == [uid(0)]

@@ -73,9 +73,11 @@ def test_the_objects_of_other_requests_are_not_written_again(copy, target):
 
 @pytest.mark.stress
 @pytest.mark.each_commit
-def test_a_copy_that_outlasts_a_crash_writes_the_objects_anew_whose_vectors_it_has_lost(copy, source, target):
+@pytest.mark.usefixtures("timed_jobs")
+@pytest.mark.parametrize("wait", [None, lambda: time.sleep(0.5)], ids=["seen", "unseen"])
+def test_a_copy_that_outlasts_a_crash_writes_the_objects_anew_whose_vectors_it_has_lost(copy, source, target, wait):
     target.gaps.clear()
-    crash_after_first_batch(target, [uid(19)])
+    crash_after_first_batch(target, [uid(19)], wait=wait)
 
     assert (copy().status, target.gaps, target.patched()) == (0, set(), [])
     assert uid(19) in target.reindexed

@@ -109,7 +109,8 @@ class ImportRun(JobRun):
             if (earlier := self._bulk.earlier).is_due:
                 checking = checking_connection(self._connection)
                 level = self._engine.settings.consistency_level
-                checking.run(earlier.finish(checking, level, self._engine.sizer.last_seconds))
+                failed = [item.uuid for item in self._bulk.queue.failed if item.kind == "object"]
+                checking.run(earlier.finish(checking, level, self._engine.sizer.last_seconds, failed))
             if missing:
                 self._connection.run(self._bulk.delete_missing())
         except BaseException as error:

@@ -57,11 +57,13 @@ class EarlierRows:
         """Send those requests of `finish` that may go beside the last rows."""
         return self._written.prepare_finish(level)
 
-    def finish(self, connection: BaseConnection, level: str | None, request_seconds: float) -> Flow[None]:
-        """Flush the indexes that the import has written to. Raise if an index lacks the object of a row."""
+    def finish(
+        self, connection: BaseConnection, level: str | None, request_seconds: float, failed: Sequence[str] = ()
+    ) -> Flow[None]:
+        """Flush the indexes that the import has written to. Raise if an index lacks a row that has not `failed`."""
         if not checks_indexes(connection):
             return
-        yield from self._written.finish(level, request_seconds)
+        yield from self._written.finish(level, request_seconds, failed=failed)
         problems: list[str] = []
         for destination, uuids in self._skipped.items():
             if missing := (yield from _find_gaps(connection, destination, uuids)):
