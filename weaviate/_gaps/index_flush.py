@@ -112,11 +112,13 @@ def find_lost_vectors(
     name: str,
     written: Mapping[str | None, Collection[str]],
     definition: JsonObject | None = None,
+    *,
+    checks_links: bool = False,
 ) -> Flow[dict[str | None, list[str]]]:
     """Return by tenant the `written` uuids that an index lacks, if the server can have restarted since `started`.
 
     `started` is a time of the connection's clock. Nothing points to a crash, so the check does not wait for queued
-    vectors, and its failure is only logged.
+    vectors, and its failure is only logged. With `checks_links`, it also returns what `IndexGaps.without_links` finds.
     """
     if connection.clock() - started < _RESTART_SECONDS or not (any(written.values()) and checks_indexes(connection)):
         return {}
@@ -131,15 +133,16 @@ def find_lost_vectors(
         gaps = IndexGaps(connection, name, tenant, "import", definition=definition)
         uuids = written[tenant]
         try:
-            if len(uuids) <= _PAGE_SIZE and (yield from gaps.shows_all(list(uuids))):
-                return []
-            return (yield from gaps.find(uuids))
+            is_whole = len(uuids) <= _PAGE_SIZE and (yield from gaps.shows_all(list(uuids)))
+            if not is_whole and (missing := (yield from gaps.find(uuids))):
+                return missing
+            return (yield from gaps.without_links(uuids)) if checks_links else []
         except CHECK_ERRORS as error:
             _LOG.info(_NOT_CHECKED, name, error)
             return []
 
-    missing = yield from concurrently([find(tenant) for tenant in tenants], _PAGES_AT_ONCE)
-    return {tenant: uuids for tenant, uuids in zip(tenants, missing, strict=True) if uuids}
+    lost = yield from concurrently([find(tenant) for tenant in tenants], _PAGES_AT_ONCE)
+    return {tenant: uuids for tenant, uuids in zip(tenants, lost, strict=True) if uuids}
 
 
 def flush_after_error(connection: BaseConnection, error: BaseException, outages: int, flush: Flow[None]) -> Flow[None]:

@@ -171,6 +171,18 @@ class IndexGaps:
         """
         return missing_from_any((yield from self._find_by_index(uuids, were_cut=were_cut)))
 
+    def without_links(self, uuids: Collection[str]) -> Flow[list[str]]:
+        """Return those of the indexed objects of a small class that a graph does not reach.
+
+        A crash can end the log of a graph between its last nodes and their links, and so leave no gap.
+        """
+        missed: list[str] = []
+        for index in self._probed_graphs((yield from self.indexes())):
+            if 0 < len(uuids) < self._searches.most and (suspects := (yield from index.without_links(list(uuids)))):
+                yield Pause(_POLL_SECONDS)  # another program may be writing them
+                missed += yield from index.without_links(suspects)
+        return list(dict.fromkeys(missed))
+
     def with_neighbors(self, missing: Sequence[str], uuids: Collection[str]) -> Flow[list[str]]:
         """Return the gaps `missing`, and those of `uuids` that the same cut may have left without their links.
 

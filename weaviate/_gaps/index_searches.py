@@ -11,6 +11,7 @@ https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/hnsw/
 """
 
 import math
+from collections import Counter
 from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from functools import partial
@@ -285,6 +286,19 @@ class VectorIndex:
         yield from self.find_mainland([])
         self._unreached = [uuid for uuid in uuids if self._mainland and uuid not in self._mainland]
         return self._unreached
+
+    def without_links(self, uuids: Sequence[str]) -> Flow[list[str]]:
+        """Return those of these indexed objects that searches miss, if one result can show their whole class."""
+        near = yield from self._unless_deleted(uuids[0], self._near(uuids[0], _PAGE_SIZE))
+        if not near or len(near) >= self._searches.most or all(uuid in near for uuid in uuids):
+            return []
+        if max(Counter(round(distance, 5) for distance in near.values()).values()) >= _MANY_TWINS:
+            return []  # equal vectors cut others off too, and no write repairs that
+        unreached = yield from self.unreached(uuids)
+        if len(self._mainland) >= self._searches.most:
+            return []
+        probes = yield from self.probe_after_cut(unreached)
+        return [uuid for uuid, probe in probes.items() if probe.needs_links or uuid in probe.island]
 
     def islands_near(self, uuids: Sequence[str]) -> Flow[set[str]]:
         """Return the members of the islands on which searches for these objects end. A gap costs no wide probe."""

@@ -133,8 +133,8 @@ def test_a_long_import_raises_for_the_vectors_that_an_unseen_crash_has_lost(serv
     assert raised.value.result.stored == 30
 
 
-@pytest.mark.parametrize(("seconds", "searches"), [(0.1, 0), (2, 1)])
-def test_only_a_long_import_pays_for_a_search(server, clock, seconds, searches):
+@pytest.mark.parametrize(("seconds", "searches"), [(0.1, 0), (2, 2)])
+def test_only_a_long_import_pays_for_searches(server, clock, seconds, searches):
     def slow_batch(request):
         if request.method == "POST" and "/batch/objects" in request.target:
             clock.sleep(seconds)
@@ -152,6 +152,26 @@ def test_a_long_import_whose_key_may_not_search_does_not_log_that_the_server_was
     assert server.client().batch.import_objects([{"vector": row["vector"]} for row in ROWS], "Note").stored == 30
     assert [record.levelname for record in caplog.records if "not checked" in record.message] == ["INFO"]
     assert "away" not in caplog.text
+
+
+@pytest.mark.parametrize("is_seen", [True, False])
+def test_an_import_raises_for_rows_whose_links_a_crash_has_lost(server, clock, is_seen):
+    server.unlinked.update([uid(8), uid(9)])
+    if is_seen:
+        fail_once(server, "POST")
+    else:
+        after_a_long_batch(server, clock, lambda _: None)
+
+    with pytest.raises(WeaviateBaseError, match=r"miss 2 objects of Note.*repair_index"):
+        import_in_batches(server)
+
+
+def test_a_long_import_of_equal_vectors_succeeds_although_a_graph_misses_some(server, clock):
+    server.unlinked.update([uid(8), uid(29)])
+    after_a_long_batch(server, clock, lambda _: None)
+    rows = [row | {"vector": ROWS[0]["vector"]} for row in ROWS[:20]] + ROWS[20:]
+
+    assert server.client().batch.import_objects(rows, "Note").stored == 30
 
 
 def test_a_long_import_does_not_wait_for_queued_vectors(server, clock):
