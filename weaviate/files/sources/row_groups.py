@@ -11,7 +11,7 @@ from weaviate._given.typed_objects import Sent
 from weaviate.files.options.import_request import ImportRequest, refers_to_itself
 from weaviate.files.rows import PART_BYTES, PART_ROWS, Part, detached, is_batch, is_plain_row, size_of
 from weaviate.files.values.formula_escapes import restored
-from weaviate.files.values.table_cells import PLAIN_TYPES, from_database, references
+from weaviate.files.values.table_cells import PLAIN_TYPES, from_database, is_empty_cell, references
 from weaviate.types import JsonObject
 
 _IMMUTABLE = PLAIN_TYPES | {date, datetime, UUID}
@@ -143,7 +143,7 @@ def _copy_of_row(value: Any) -> Any:
     if kind is list or kind is tuple:
         return _copy_of_list(value)
     if kind.__module__ == "numpy" and hasattr(value, "copy") and not value.dtype.hasobject:
-        return value.copy()
+        return None if is_empty_cell(value) else value.copy()
     return None
 
 

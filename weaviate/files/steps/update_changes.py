@@ -51,7 +51,6 @@ from weaviate.files.steps.destination import ReadPart
 from weaviate.files.steps.job_context import JobContext
 from weaviate.files.values.column_names import ALL_NAMED, EXTRA_COLUMN
 from weaviate.files.values.conversions import named_vectors
-from weaviate.files.values.table_cells import empty_cells_in
 from weaviate.types import JsonObject, is_list_or_tuple, is_mapping
 
 
@@ -245,15 +244,14 @@ class Changes:
 
     def _typed_patch(self, values: JsonObject) -> JsonObject:
         """Return the changes of a typed object as the patch of a row has them. Such an object is not read as a row."""
-        missing = self._missing_in(values)
+        missing = self._null_texts_in(values)
         if self._request.keeps_values_of_empty_cells:
             return omit(values | dict.fromkeys(self._blanks_in(values)), *missing)
         return values | dict.fromkeys([*self._blanks_in(values), *missing])
 
-    def _missing_in(self, values: JsonObject) -> list[str]:
-        """Return the properties that have NaN, or the text that `null=` names."""
-        is_null = self._main.plan.edits.is_null
-        return [*empty_cells_in(values), *(name for name, value in values.items() if is_null(value))]
+    def _null_texts_in(self, values: JsonObject) -> list[str]:
+        """Return the properties that have the text which `null=` names."""
+        return [name for name, value in values.items() if self._main.plan.edits.is_null(value)]
 
     def _blanks_in(self, values: JsonObject) -> list[str]:
         """Return the properties with a blank text that counts as None."""
@@ -295,7 +293,7 @@ class Changes:
         body = _creation_body(change, self._definition or {}, self.vectors)
         if change.typed:
             values = body["properties"]
-            body |= {"properties": omit(values, *self._missing_in(values), *self._blanks_in(values))}
+            body |= {"properties": omit(values, *self._null_texts_in(values), *self._blanks_in(values))}
         check_declared(model_of(change.typed, self._request.given_class), body["properties"])
         if self._request.is_strict:
             extra_names = change.extra_row.extra_names if change.extra_row else ()
