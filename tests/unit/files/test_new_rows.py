@@ -5,10 +5,10 @@ from collections import Counter
 import pytest
 
 import weaviate
-from tests.support.cluster import Asked
+from tests.support.cluster import Asked, error
 from tests.support.declared_models import Model, assert_vectors_fit, chunk_class, vector_of
 from tests.support.definitions import prop
-from tests.support.stand_ins import URL, ScriptedLocalMode, answer
+from tests.support.stand_ins import URL, ScriptedLocalMode
 from weaviate import Embed
 from weaviate.exceptions import BatchError, WriteRefusedError
 from weaviate.util import key_uuid
@@ -22,13 +22,17 @@ class Chunks(ScriptedLocalMode):
     def __init__(self, **settings):
         super().__init__()
         self.before = {}
+        self.forbidden = ""
         self.other = weaviate.Client(URL, transport=self.local)
         self.other.schema.create_class(chunk_class(**settings))
         self.client = weaviate.Client(URL, transport=self)
 
     def script(self, request, send):
-        response = self.before.pop(Asked.of(request).kind, lambda: None)()
-        return response if isinstance(response, weaviate.connect.Response) else send(request)
+        asked = Asked.of(request)
+        self.before.pop(asked.kind, lambda: None)()
+        if asked.is_one_of(self.forbidden):
+            return error(asked, 403, "rbac: authorization, forbidden action: user 'app' has insufficient permissions")
+        return send(request)
 
     def sync(self, rows, client=None, **options):
         arguments = {"uuid": "doc", "upsert": True, "delete_missing": "all"} | options
@@ -152,7 +156,7 @@ def test_a_row_that_the_server_rejects_fails_alone_with_its_status():
 
 def test_rows_go_alone_if_the_key_may_not_send_batches():
     chunks = Chunks()
-    chunks.before = dict.fromkeys([BATCH, "POST /batch/objects"], lambda: answer(403, {"error": [{"message": "no"}]}))
+    chunks.forbidden = f"{BATCH}|POST /batch/objects"
 
     assert chunks.sync(whole_rows(5)).created == 5
 
