@@ -28,7 +28,7 @@ import weaviate
 from benchmarks import sync_client
 from benchmarks.harness import Case, environment, print_table
 from tests.support import servers
-from tests.support.definitions import prop, typed
+from tests.support.definitions import prop
 from weaviate.embedded import EmbeddedDB
 from weaviate.embedded.ports import free_ports
 
@@ -198,8 +198,9 @@ def print_products(size: int, rounds: int) -> None:
 
 def run_series(series: Series, url: str, grpc_port: int, size: int) -> dict[str, list[float]]:
     """Return the wall and CPU time of each step by its title."""
-    properties = [prop("sku", "text", tokenization="field"), *typed(title="text", price="number", stock="int")]
-    properties += typed(note="text") if series.has_note else []
+    properties = [prop("sku", "text", tokenization="field"), prop("title", "text")]
+    properties += [prop("price", "number"), prop("stock", "int")]
+    properties += [prop("note", "text")] if series.has_note else []
     name = sync_client.NAME
     costs: dict[str, list[float]] = {}
     with weaviate.Client(url) as client:
