@@ -220,5 +220,5 @@ def test_the_first_dates_of_a_pipe_do_not_decide_an_order_that_they_do_not_show(
 
     done = piped("name,day\n" + f"{long_name},2024-03-25\n" * 2000 + "late,03/04/2024\n")
 
-    assert b"date_order" in done.stderr
+    assert b"--date-order" in done.stderr
     assert {row["name"] for row in stored()} == {long_name}

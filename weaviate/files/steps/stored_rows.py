@@ -266,13 +266,18 @@ class StoredRows:
             # The first objects may create the tenant. Otherwise they fail, with the right cause.
             if is_tenant_missing(str(error)) or cause_of(str(error)) is Cause.TENANT_NOT_ACTIVE:
                 return Found({}, set())
-            if not is_unanswerable(error):
-                raise
-            if job.request.if_exists == "replace" or not rows:
-                return None
-            if is_tenancy_wrong(str(error)):  # to replace the objects unseen would fail too
-                raise
-            raise unreadable(main.class_name, str(error)) from error
+            self._check_unseen(error)
+            return None
+
+    def _check_unseen(self, error: WeaviateBaseError) -> None:
+        """Raise unless the rows may replace their objects unseen, after the read of these has failed with `error`."""
+        if not is_unanswerable(error):
+            raise error
+        if self._job.request.if_exists == "replace" or not self._doubtful:
+            return
+        if is_tenancy_wrong(str(error)):  # the advice to replace them would fail too
+            raise error
+        raise unreadable(self._job.main.class_name, str(error)) from error
 
     def _properties_in_doubt(self) -> set[str]:
         names = set[str]().union(*(row.lacking_properties for row in self._doubtful))
