@@ -1,11 +1,12 @@
 """Sources that a release has imported, by key and by content, and whether today's import stores them a second time.
 
-    PYTHONPATH=RELEASE:RELEASE/generated python tests/releases/repeated_imports.py record FILE [--url URL]
+    PYTHONPATH=RELEASE:RELEASE/generated python tests/releases/repeated_imports.py record FILE [--keys] [--url URL]
     python tests/releases/repeated_imports.py check FILE [--url URL]
 
-`record` imports each source into a class of its own, and writes the classes and objects to FILE. `check` imports the
-sources again, and exits with 1 if that stores an object twice. It first restores from FILE the classes that are
-missing. Without `--url`, both work in memory, so `check tests/releases/formats/imports.jsonl` needs no old release.
+`record` imports each source into a class of its own, and writes the classes and objects to FILE. With `--keys`, it
+takes `KEY_SOURCES`, as 0.25.0 did for formats/imports-of-keys.jsonl. `check` imports and syncs the sources again, and
+exits with 1 if that stores an object twice, or deletes one. It first restores from FILE the classes that are missing.
+Without `--url`, both work in memory, so `check tests/releases/formats/imports.jsonl` needs no old release.
 All sources are model-written.
 """
 
@@ -22,7 +23,10 @@ from collections import Counter
 from contextlib import chdir, redirect_stderr
 from dataclasses import dataclass
 from datetime import date
+from enum import Enum, Flag
+from hashlib import md5
 from io import StringIO
+from math import nan
 from pathlib import Path
 from uuid import UUID
 
@@ -37,9 +41,9 @@ from weaviate import classes as wv
 from weaviate.exceptions import BatchError
 
 if __package__:
-    from tests.releases.import_inputs import INPUTS, A, Input, dicts, lines, parquet, sheet, stream, table, text
+    from tests.releases.import_inputs import INPUTS, A, B, Input, dicts, lines, parquet, sheet, stream, table, text
 else:  # the folder of a release has its own package `tests`
-    from import_inputs import INPUTS, A, Input, dicts, lines, parquet, sheet, stream, table, text
+    from import_inputs import INPUTS, A, B, Input, dicts, lines, parquet, sheet, stream, table, text
 
 UP = object()
 """A cell that is merged with the one above."""
@@ -159,6 +163,55 @@ CASES |= {f"{name}, by content": (source, "content") for name, source in SOURCES
 CASES |= {f"{name}, by content": (source, "content") for name, source in INPUTS.items() if "uuid" not in source.options}
 
 
+class Plan(str, Enum):  # unlike a `StrEnum`, it prints its name
+    FREE = "free"
+    PRO = "pro"
+
+
+class Offer(pydantic.BaseModel):
+    sku: Plan
+    weight: float
+
+
+def members(kind):
+    return [{"sku": member, "title": member.name} for member in kind]
+
+
+HASHES = [md5(title.encode(), usedforsecurity=False).hexdigest() for title in ("Salt", "Bread")]
+GAPS = {"sku": ["A1", "B2"], "price": [1.5, nan], "pages": [90, None]}
+
+KEY_SOURCES = {
+    "members of texts": dicts(*members(Plan)),
+    "members in a generator": stream(*members(Plan)),
+    "members of a plain Enum": dicts(*members(Enum("Size", {"SMALL": "s", "LARGE": "l"}))),
+    "members of numbers": dicts(*members(Enum("Level", ["LOW", "HIGH"], type=int))),
+    "members of a Flag": dicts(*members(Flag("Right", ["READ", "WRITE"]))),
+    "members in dataclasses": dicts(Part(Plan.FREE, 0.5), Part(Plan.PRO, 2.0)),
+    "members in models": dicts(Offer(sku="free", weight=0.5), Offer(sku="pro", weight=2)),
+    "members in pandas": table(pd.DataFrame, {"sku": list(Plan), "title": ["Tides", "Bread"]}),
+    "MD5 keys": text("sku,title\n{},Salt\n{},Bread\n".format(*HASHES)),
+    "MD5 keys in dicts": dicts(*({"sku": key, "title": key[:4]} for key in HASHES)),
+    "MD5 keys in pandas": table(pd.DataFrame, PLAIN | {"sku": HASHES}),
+    "uuid keys": text(f"sku,title\n{A},Tides\n{B},Bread\n"),
+    "uuid keys in dicts": dicts({"sku": UUID(A), "title": "Tides"}, {"sku": UUID(B), "title": "Bread"}),
+    "reserved names": text("ID,sku,Max_Temp\n17,A1,21.5\n18,B2,19\n"),
+    "reserved names in dicts": dicts({"ID": 17, "sku": "A1", "Max_Temp": 21.5}),
+    "reserved names in pandas": table(pd.DataFrame, PLAIN | {"ID": [17, 18], "MAX_TEMP": [21.5, 19]}),
+    "a digit first in pandas": table(pd.DataFrame, PLAIN | {"52 Week Low": [None, 4.5]}),
+    "whole prices in a sheet": sheet(["sku", "price"], ["A1", 12], ["B2", 20]),
+    "whole keys in a sheet": sheet(["sku", "price"], [101, 12], [102, None]),
+    "NaN in pandas": table(pd.DataFrame, GAPS),
+    "NaN in polars": table(pl.DataFrame, GAPS),
+    "NaN in Parquet": parquet(GAPS),
+    "NaN in records": Input(lambda: pd.DataFrame(GAPS).to_dict("records")),
+}
+"""The keys, names and values whose rules have changed after 0.25.0."""
+
+KEY_CASES = {f"{name}, by key": (source, "sku") for name, source in KEY_SOURCES.items()}
+KEY_CASES |= {f"{name}, by content": (source, "content") for name, source in KEY_SOURCES.items()}
+CASES |= KEY_CASES
+
+
 def class_name_of(case):
     """Return the class of a case. Derived uuids depend on its name."""
     return "Again" + "".join(re.findall(r"[A-Za-z0-9]+", case.title()))
@@ -177,6 +230,16 @@ def run_import(client, case):
             return len(error.failed)
         except ValueError as error:
             return str(error)
+
+
+def run_syncs(client, case):
+    """Sync the source of one of `KEY_CASES` with each call that takes its key. Return the number of deleted objects."""
+    source, key = CASES[case]
+    name, options = class_name_of(case), {"uuid": key, "delete_missing": "all", "progress": False}
+    deleted = client.batch.import_objects(source.source(), name, **options).deleted
+    if key != "content":
+        deleted += client.batch.update_objects(name, source.source(), upsert=True, **options).deleted
+    return deleted
 
 
 def stored_objects(client, name):
@@ -214,6 +277,8 @@ def _definitions(properties):
 def repeat(client, case, before):
     """Import a source again, twice. Return "same", "more rows", "refused: ..." or "TWICE: ...".
 
+    Those of `KEY_CASES` are synced too. It counts as "TWICE" if that deletes an object.
+
     "more rows" means that the source now gives objects that the release had failed to store, or had merged.
     """
     name = class_name_of(case)
@@ -224,12 +289,13 @@ def repeat(client, case, before):
             client.data_object.create(properties, name, uuid, vector)
     failed = run_import(client, case)
     run_import(client, case)
+    deleted = run_syncs(client, case) if case in KEY_CASES else 0
     after = stored_objects(client, name)
     with weaviate.Client(":memory:") as empty:
         empty.schema.create_class(definition)
         run_import(empty, case)
         row_count = len(stored_objects(empty, name))
-    if len(after) > max(row_count, len(before["objects"])) or not after.keys() >= before["objects"].keys():
+    if deleted or len(after) > max(row_count, len(before["objects"])) or not after.keys() >= before["objects"].keys():
         return f"TWICE: {[properties for properties, _ in after.values()]}"
     if isinstance(failed, str):
         return f"refused: {failed}"
@@ -246,14 +312,16 @@ def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("step", choices=["record", "check"])
     parser.add_argument("file", type=lambda name: Path(name).resolve())
+    parser.add_argument("--keys", action="store_true", help="record KEY_SOURCES, and not the others")
     parser.add_argument("--url", default=":memory:", help="a server for this program alone")
     arguments = parser.parse_args()
     logging.disable(logging.WARNING)
     with tempfile.TemporaryDirectory() as folder, chdir(folder), weaviate.Client(arguments.url) as client:
         if arguments.step == "record":
-            found = [(case, before) for case in CASES if (before := record(client, case))]
+            cases = [case for case in CASES if (case in KEY_CASES) == arguments.keys]
+            found = [(case, before) for case in cases if (before := record(client, case))]
             arguments.file.write_text("".join(json.dumps(each, ensure_ascii=False) + "\n" for each in found), "utf-8")
-            print(f"{len(found)} of {len(CASES)} imports by {weaviate.__file__} have stored objects")
+            print(f"{len(found)} of {len(cases)} imports by {weaviate.__file__} have stored objects")
             return 0
         outcomes = {case: repeat(client, case, before) for case, before in read_record(arguments.file).items()}
     for case, outcome in outcomes.items():

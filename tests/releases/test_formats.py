@@ -9,7 +9,7 @@ import pytest
 import weaviate
 from tests.releases import stored_books
 from tests.releases.releases import FORMATS
-from tests.releases.repeated_imports import CASES, SOURCES, class_name_of, read_record, repeat
+from tests.releases.repeated_imports import CASES, KEY_CASES, SOURCES, class_name_of, read_record, repeat
 from tests.releases.stored_books import BOOKS, ONE, TENANTS, THREE, TWO
 from tests.releases.write_formats import SAMPLES
 from tests.support.definitions import typed
@@ -17,6 +17,7 @@ from weaviate.cli.command_line import main
 from weaviate.embedded import EmbeddedDB, EmbeddedOptions
 
 IMPORTS = read_record(FORMATS / "imports.jsonl")
+KEY_IMPORTS = read_record(FORMATS / "imports-of-keys.jsonl")
 REFUSED = {
     "thousands": "decimal=",
     "thousands beside euros": "decimal=",
@@ -157,6 +158,15 @@ def test_the_last_release_has_imported_many_sources_by_key_and_by_content():
 
     assert len(both) >= 50
     assert len(set(map(class_name_of, CASES))) == len(CASES)
+
+
+@pytest.mark.parametrize("case", KEY_CASES)
+def test_what_0_25_0_has_imported_is_imported_and_synced_without_a_second_object_or_property(client, case):
+    before = KEY_IMPORTS[case]
+
+    assert repeat(client, case, before) in {"same", "more rows"}
+    names = {item["name"] for item in client.schema.get(class_name_of(case))["properties"]}
+    assert names - {item["name"] for item in before["properties"]} <= {"sku", "column52WeekLow"}
 
 
 @pytest.mark.parametrize("case", IMPORTS)
