@@ -13,7 +13,7 @@ _PHRASES = (
     (r"If you mean that, call batch\.delete_objects\(.*", "Check the file: a command never empties its scope"),
     (r": for a copy, uuid=lambda row: .*", ", in a column that --uuid names. Or import into a new class"),
     (r'vector=\{(?:"name": )?\.\.\.\}(?:\. A function returns such a dict)?', "the columns vectors.NAME"),
-    (r"\btimeout_config of the client\b", "the command's timeout (see --help)"),
+    ("timeout_config of the client", "the command's timeout (see --help)"),
     (r", or lower batch_size\b", ""),
     (r"\bexact=True(?![,)])", "--exact"),
     (r"\bdelete_missing\b", "--delete-missing"),
