@@ -184,6 +184,7 @@ def test_rows_for_one_object_apply_in_their_order_also_if_a_generator_reuses_the
         ({"title": "new"}, {"all_objects": True, "dryrun": True}, "no argument 'dryrun', did you mean 'dry_run'"),
         ({"word_cont": 1}, {"all_objects": True}, "no property 'word_cont'"),
         ({"wordCount": float("inf")}, {"all_objects": True}, "wordCount"),
+        ({"title": "new", "wordCount": float("nan")}, {"all_objects": True}, "nan as wordCount"),
     ],
 )
 def test_a_wrong_call_changes_nothing(client, server, changes, options, message):
@@ -238,7 +239,7 @@ def test_a_value_that_cannot_be_converted_is_refused_before_any_patch(client, se
     assert not server.patches
 
 
-@pytest.mark.parametrize("changes", [{"id": A}, {"_id": "a"}, {"_additional": {"id": A}}, {"2nd": 1}])
+@pytest.mark.parametrize("changes", [{"id": A}, {"_id": "a"}, {"_additional": {"id": A}}, {"2": 1}])
 def test_a_key_that_can_be_no_property_is_refused_before_any_patch(client, server, changes):
     with pytest.raises(ValueError, match=next(iter(changes))):
         client.batch.update_objects("Article", changes | {"title": "new"}, all_objects=True)

@@ -22,7 +22,7 @@ class _Cells(FileValues):
     is_empty_missing = True
     tells_number_types = False
 
-    _open_types = ()
+    _open_types: Collection[str] = ()
     _survey_class = CellSurvey
 
     def paths_among(self, names: Collection[str]) -> Collection[str]:

@@ -144,7 +144,7 @@ class FileValues(PythonValues):
     noun = "file"
 
     _keeps_digits = True
-    _open_types = _MAY_HOLD_STRINGS
+    _open_types: Collection[str] = _MAY_HOLD_STRINGS
 
     def new_name(self, column: str, name: str) -> str:
         is_capitals = column.isupper() and column[0].isalpha() and PROPERTY_NAME.fullmatch(column)

@@ -89,7 +89,7 @@ def is_empty_cell(value: Any) -> bool:
         return value.is_nan()
     if isinstance(value, (float, datetime)) or getattr(value, "shape", None) == ():
         return bool(value != value)  # noqa: PLR0124 - NaN and NaT are unequal to themselves
-    return value.__class__.__name__ == "NAType"
+    return type(value).__name__ == "NAType"
 
 
 def empty_cells_in(row: JsonObject) -> list[str]:
