@@ -72,7 +72,10 @@ def sync_by_v4(client: Any, rows: Rows) -> None:
     collection = client.collections.use(NAME)
     stored = {each.properties["sku"]: each for each in collection.iterator(cache_size=1000)}
     changed = [row for row in rows if getattr(stored.pop(row["sku"], None), "properties", None) != _properties(row)]
-    import_by_v4(client, changed)
+    if changed:
+        make = import_module("weaviate.classes.data").DataObject
+        answer = collection.data.insert_many([make(_properties(row), _uuid(row), row["vector"]) for row in changed])
+        assert not answer.has_errors
     if missing := [each.uuid for each in stored.values()]:
         collection.data.delete_many(import_module("weaviate.classes.query").Filter.by_id().contains_any(missing))
 
