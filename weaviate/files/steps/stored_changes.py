@@ -132,9 +132,13 @@ class StoredChanges:
         is_indexed = yield from self._is_indexed([rows[change.number] for change in skipped])
         if not is_indexed:
             self._note_skipped([change for change in skipped if not change.is_unchanged])
-        new = {change.number for change in wanted if change.may_skip and objects.get(change.body["id"]) == {}}
-        compared = [change._replace(needs_look_up=False, is_indexed=is_indexed) for change in reduced]
-        return [self._as_new(change) if change.number in new else change for change in compared]
+        return [self._compared(change, objects, is_indexed=is_indexed) for change in reduced]
+
+    def _compared(self, change: Change, objects: JsonObject, *, is_indexed: bool) -> Change:
+        """Return a change after its lookup. Without `may_skip`, an earlier row may create its object."""
+        is_missing = change.may_skip and objects.get(change.body["id"]) == {}
+        change = change._replace(needs_look_up=False, is_indexed=is_indexed)
+        return self._as_new(change) if is_missing else change
 
     def _is_indexed(self, rows: Sequence[RowVectors]) -> Flow[bool]:
         """Return True if a count shows that no index lacks these objects. Otherwise the update ends with a search."""
