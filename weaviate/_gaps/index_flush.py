@@ -133,8 +133,7 @@ def find_lost_vectors(
         gaps = IndexGaps(connection, name, tenant, "import", definition=definition)
         uuids = written[tenant]
         try:
-            is_whole = len(uuids) <= _PAGE_SIZE and (yield from gaps.shows_all(list(uuids)))
-            if not is_whole and (missing := (yield from gaps.find(uuids))):
+            if not (yield from gaps.looks_whole(uuids)) and (missing := (yield from gaps.find(uuids))):
                 return missing
             return (yield from gaps.without_links(uuids)) if checks_links else []
         except CHECK_ERRORS as error:

@@ -17,6 +17,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager, suppress
 from dataclasses import replace
 from functools import partial
+from itertools import islice
 from typing import TYPE_CHECKING, Any, Literal
 
 from weaviate._core.arguments import batched
@@ -163,6 +164,17 @@ class IndexGaps:
             if index.filter_shows_gaps and not (yield from index.shows_all(uuids)):
                 return False
         return True
+
+    def looks_whole(self, uuids: Collection[str]) -> Flow[bool]:
+        """Return True if no index lacks one of the objects, by the cheapest searches. False proves nothing."""
+        yield from self.indexes()
+        if len(uuids) <= self._searches.most:
+            return (yield from self.shows_all(list(uuids)))
+        rest = iter(uuids)
+        some = list(islice(rest, self._searches.most))  # these give a vector, with which the others are only counted
+        while some and not (yield from self.has_any(some, {})):
+            some = list(islice(rest, _UUIDS_PER_ROUND))
+        return not some
 
     def find(self, uuids: Collection[str], *, were_cut: bool = False) -> Flow[list[str]]:
         """Return those of the stored objects that an index lacks.

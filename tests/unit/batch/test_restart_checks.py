@@ -124,7 +124,9 @@ def after_a_long_batch(server, clock, then):
 
 
 @pytest.mark.parametrize("lost", [(8, 9), (28, 29)], ids=["between batches", "before the flush"])
-def test_a_long_import_raises_for_the_vectors_that_an_unseen_crash_has_lost(server, clock, lost):
+@pytest.mark.parametrize("page_size", [1000, 12])
+def test_a_long_import_raises_for_what_an_unseen_crash_has_lost(server, clock, lost, page_size, monkeypatch):
+    monkeypatch.setattr("weaviate._gaps.index_searches._PAGE_SIZE", page_size)
     crash_after_first_batch(server, [uid(number) for number in lost], wait=lambda: clock.sleep(1))
 
     with pytest.raises(WeaviateBaseError, match=ADVICE.replace("because", "probably because")) as raised:
