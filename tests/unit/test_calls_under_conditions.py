@@ -73,7 +73,7 @@ query.raw                            2       2      2      C      2        3!   
 
 call                              429   503  restart  starting  starting+alias  QUORUM+starting+alias+own
 data_object.create                 1!     2       3!        1!              1!                         1!
-data_object.update                 2!    3!       2!        3!              5!                         6!
+data_object.update                 2!    3!       4!        3!              5!                         6!
 data_object.replace                2!     4       4!        3!              5!                         6!
 data_object.replace:upsert         3!     6       5!        4!              6!                         6!
 data_object.delete                  P     2       3!        1!              1!                         1!
@@ -90,9 +90,9 @@ data_object.iterate:properties      P     6       26        15              25  
 data_object.export                  P     6       26        15              25                        28w
 data_object.export:where            P     7       28        16              26                        26w
 data_object.export:exact            P     7       28        16              26                        26w
-reference.add                       P    1!       1!        1!              1!                         1!
-reference.update                    P    1!       1!        1!              1!                         1!
-reference.delete                    P    3!       2!        3!              5!                         1!
+reference.add                       P    1!       3!        1!              1!                         1!
+reference.update                    P    1!       3!        1!              1!                         1!
+reference.delete                    P    3!       4!        3!              5!                         1!
 batch.add_data_object               4     3       4!         6               6                          6
 batch.add_reference                 P     6       4!         6              21                         14
 batch.create_object                 4     2       4!         6               6                          6
@@ -106,9 +106,9 @@ batch.update_objects                6     6       24        10              16  
 batch.update_objects:upsert         9    10       29        13              19                         14
 batch.update_objects:where          7     7       25        13              23                         27
 batch.update_objects:exact          7     7       25        15              25                         27
-batch.delete_objects                P    5!       3!        3!              3!                         4!
+batch.delete_objects                P    5!       5!        3!              3!                         4!
 batch.delete_objects:all            P    10       25        10              16                         25
-batch.delete_objects:words          P    6!       4!        6!              8!                         9!
+batch.delete_objects:words          P    6!       6!        6!              8!                         9!
 batch.delete_objects:exact          P    12       27        15              29                         35
 query.get                          3!     4       4!        4!              6!                         6!
 query.multi_get                    3!     4       4!        4!              6!                         6!
