@@ -3,6 +3,9 @@
 Clauses change a builder in place, as in v3. So a builder refuses a change that could give one caller the rows of
 another:
 
+* A builder is built until it is sent, or until a second thread, greenlet or task uses it. A tenant or filter that is
+  added later goes only into the next call or copy of a caller who has named it. It can't go into the call after that,
+  because the worker of a pool serves another request by then.
 * It takes one filter by `with_where`, and one value for each clause in `_ONE_VALUE`.
 * From the call that sends it, only its page can change. After `count`, the clauses that were not counted can too.
 * If that call fails, the builder can be corrected. Only the filter and the sort that it sent take no additions.
@@ -18,13 +21,15 @@ The errors don't name the earlier value, which may be another user's.
 import sys
 from collections.abc import Container, Iterable, Mapping
 from contextlib import suppress
+from contextvars import ContextVar
+from dataclasses import dataclass, field
 from threading import RLock, get_ident, local
 from typing import Any
 
 from graphql import ValueNode
 
 from weaviate.exceptions import QueryValueError
-from weaviate.gql.where import differs_only_in_values, is_same_filter
+from weaviate.gql.where import differs_only_in_values, has_filter, is_same_filter
 
 SELECTION = "selection"
 """The name for all clauses that select something, such as `with_additional`."""
@@ -58,8 +63,13 @@ class _Thread(local):
 
 _THREAD = _Thread()
 
+type _Caller = tuple[object, object, Any]
 
-def _current_caller() -> tuple[object, object, Any]:
+_NAMER: ContextVar[_Caller | None] = ContextVar("weaviate_query_caller", default=None)
+"""The caller that has named a tenant or filter in this context. Its tasks and `to_thread` act on its behalf."""
+
+
+def _current_caller() -> _Caller:
     """Return the running thread, greenlet and task. A library that is not loaded runs none, so none is imported."""
     greenlet: Any = None
     task: Any = None
@@ -74,15 +84,34 @@ def _current_caller() -> tuple[object, object, Any]:
     return _THREAD.token, greenlet, task
 
 
-def _has_ended(task: Any) -> bool:
-    """Return True for an asyncio task that is done."""
-    return hasattr(task, "done") and bool(task.done())
+def _is_next_cell(earlier: _Caller, caller: _Caller) -> bool:
+    """Return True if a task goes on in the context of one that has ended, as the cells of a notebook do."""
+    ended, task = earlier[2], caller[2]
+    if earlier[:2] != caller[:2] or not (hasattr(ended, "get_context") and hasattr(task, "get_context")):
+        return False
+    return bool(ended.done()) and ended.get_context() is task.get_context()
+
+
+@dataclass(slots=True, eq=False)
+class _Addition:
+    """A tenant or a filter that a builder got after it was built. In a copy, it starts without callers."""
+
+    name: str
+    node: ValueNode
+    callers: set[_Caller | None] = field(default_factory=set[_Caller | None])
+    """Those who have named it since their last call."""
+    last_caller: _Caller | None = None
+
+
+def _includes(name: str, whole: ValueNode, part: ValueNode) -> bool:
+    return has_filter(whole, part) if name == "where" else whole == part
 
 
 class Usage:
     """A record of what the callers of one builder have set and sent. A copy of the builder starts with a new one."""
 
     __slots__ = (
+        "_additions",
         "_chosen",
         "_ended",
         "_given_filter",
@@ -95,11 +124,12 @@ class Usage:
         "lock",
     )
 
-    def __init__(self, is_reusable: bool) -> None:
+    def __init__(self, is_reusable: bool, additions: Iterable[_Addition] = ()) -> None:
         self.lock = RLock()
         """Held from the check of a change until the builder has it."""
         self._is_reusable = is_reusable
-        self._only_caller = _current_caller() if is_reusable else None
+        self._only_caller: _Caller | None = _current_caller()
+        self._additions = list(additions)
         self._chosen: dict[str, ValueNode] = {}
         self._given_filter: ValueNode | None = None  # by `with_where`
         self._named: set[str] = set()  # the clauses that were set or repeated since the last call
@@ -109,8 +139,7 @@ class Usage:
         self._ended: set[Container[str]] = set()
 
     def __reduce__(self) -> tuple[Any, ...]:
-        self.touch()
-        return Usage, (self._is_reusable,)  # an unpickled builder is a copy
+        return Usage, (self._is_reusable, self.for_copy()._additions)  # an unpickled builder is a copy
 
     def touch(self) -> None:
         """Record that the current caller uses the builder. From a second caller on, it counts as shared for good."""
@@ -119,15 +148,11 @@ class Usage:
             return
         with self.lock:
             earlier = self._only_caller  # another thread may have changed it meanwhile
-            # A notebook can run each cell as a new task of one thread. But a task that has ended may have returned the
-            # builder to a request that still waits for the rows of its tenant or filter.
-            is_next_task = earlier is not None and earlier[:2] == caller[:2] and _has_ended(earlier[2])
-            has_owner = "tenant" in self._chosen or "where" in self._sent
-            self._only_caller = caller if is_next_task and not has_owner else None
+            self._only_caller = caller if earlier is not None and _is_next_cell(earlier, caller) else None
 
     def _is_between_own_calls(self) -> bool:
         self.touch()
-        return self._only_caller is not None and bool(self._ended) and not self._running
+        return self._is_reusable and self._only_caller is not None and bool(self._ended) and not self._running
 
     def is_fixed(self, name: str) -> bool:
         """Return True if a clause can no longer change, because the builder was sent."""
@@ -153,14 +178,18 @@ class Usage:
                     f"query: {_ONE_VALUE[name]}"
                 )
             self._chosen[name] = node
+        if name == "tenant":
+            self.note_addition(name, node, earlier, replaces=node != earlier)
         self._named.add(name)
 
     def accept_filter(self, node: ValueNode, earlier: ValueNode | None) -> None:
         """Do what `accept` does, for the filter of a `with_where`."""
         if earlier is None or is_same_filter(earlier, node):
             self.accept("where", node, earlier)
+            self.note_addition("where", node, earlier)
         elif self._may_replace("where") and earlier is self._given_filter and differs_only_in_values(earlier, node):
             self._named.add("where")
+            self.note_addition("where", node, earlier, replaces=True)
         else:
             raise QueryValueError(
                 "this query already has a filter. To apply both, use and_where. For another filter, build a new query, "
@@ -170,6 +199,52 @@ class Usage:
 
     def _may_replace(self, name: str) -> bool:
         return self._is_between_own_calls() and name not in self._named
+
+    def note_addition(self, name: str, node: ValueNode, earlier: ValueNode | None, *, replaces: bool = False) -> None:
+        """Record that the current caller has named a tenant or a filter. The caller holds `lock`."""
+        if replaces:
+            self._additions = [each for each in self._additions if each.name != name]
+        repeated = [each for each in self._additions if each.name == name and _includes(name, node, each.node)]
+        if self._only_caller is not None and not (self._running or self._ended):  # it is still being built
+            self._additions = [each for each in self._additions if each not in repeated]
+            return
+        if replaces or earlier is None or not _includes(name, earlier, node):
+            self._additions.append(added := _Addition(name, node))
+            repeated.append(added)
+        _NAMER.set(caller := _current_caller())
+        for each in repeated:
+            each.callers.add(caller)
+            each.last_caller = caller
+
+    def for_copy(self) -> Usage:
+        """Return the usage of a copy, which can't be sent with the additions that the current caller has not named."""
+        with self.lock:
+            self.touch()
+            if not self._additions:
+                return Usage(self._is_reusable)
+            own = {_current_caller(), _NAMER.get()}
+            foreign = [_Addition(each.name, each.node) for each in self._foreign() if each.callers.isdisjoint(own)]
+            for each in self._additions:
+                each.callers -= own
+            return Usage(self._is_reusable, foreign)
+
+    def _foreign(self) -> list[_Addition]:
+        """Return the additions that another caller may have made."""
+        return [each for each in self._additions if self._only_caller is None or each.last_caller is None]
+
+    def refuse_foreign_additions(self) -> None:
+        """Raise `QueryValueError` if the builder has a tenant or filter that is not for the current caller."""
+        if not self._additions:
+            return
+        self.touch()
+        own = {_current_caller(), _NAMER.get()} - {None}
+        for each in self._foreign():
+            if own.isdisjoint({*each.callers, each.last_caller}):
+                clause = "filter" if each.name == "where" else each.name
+                raise QueryValueError(
+                    f"this query has a {clause} that was added for another thread, task or call. Copy a query that is "
+                    "shared or handed over before you add to it, as in query = query.copy()"
+                )
 
     def take_page(self, arguments: Mapping[str, ValueNode]) -> None:
         """Record that this thread sends `arguments`. Raises `QueryValueError` if it has asked for another page."""

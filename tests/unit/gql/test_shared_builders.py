@@ -5,9 +5,11 @@ import copy
 import pickle
 import random
 import threading
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from collections import Counter
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
+from functools import partial
 
 import anyio
 import numpy as np
@@ -356,8 +358,7 @@ def test_a_thread_does_not_inherit_the_query_of_one_that_has_ended(client):
 
 def test_a_greenlet_is_another_caller(query):
     greenlet = pytest.importorskip("greenlet")
-    greenlet.greenlet(query.with_tenant).switch("ben")
-    query.do()
+    greenlet.greenlet(lambda: query.with_tenant("ben").do()).switch()
 
     with pytest.raises(QueryValueError, match="was sent"):
         query.with_tenant("anna")
@@ -401,46 +402,228 @@ def test_a_task_that_has_ended_keeps_its_tenant_for_the_request_that_started_it(
     async def other_request(query):
         query.with_tenant("ben")
 
-    with asyncio.Runner() as runner:
-        query = runner.run(first_page())
+    async def request():
+        query = await asyncio.create_task(first_page())
         with pytest.raises(QueryValueError):
-            runner.run(other_request(query))
+            await asyncio.create_task(other_request(query))
+        return set(values(query, "owner"))
 
-    assert set(values(query, "owner")) == {"anna"}
+    assert asyncio.run(request()) == {"anna"}
+
+
+# A caller that sets nothing
+
+FOR_ANOTHER = r"added for another thread, task or call.*query\.copy\(\)"
+ADDITIONS = {
+    "tenant": lambda query: query.with_tenant("ben"),
+    "with_where": lambda query: query.with_where(SMALL),
+    "and_where": lambda query: query.and_where(SMALL),
+}
+USES = SENDS | {
+    "count": lambda _, query: query.count(),
+    "copy": lambda _, query: query.copy().copy().do(),
+    "copy with a filter": lambda _, query: query.copy().and_where(POSITIVE).do(),
+    "text": lambda client, query: client.query.raw(query.build()),
+}
+
+
+@pytest.mark.parametrize("use", USES.values(), ids=USES)
+@pytest.mark.parametrize("add", ADDITIONS.values(), ids=ADDITIONS)
+def test_a_request_does_not_inherit_the_tenant_or_filter_of_another(client, add, use):
+    shared = client.query.get(Order)
+    in_new_thread(lambda: add(shared).do())
+
+    with pytest.raises(QueryValueError, match=FOR_ANOTHER):
+        in_new_thread(use, client, shared)
+    with pytest.raises(QueryValueError, match=FOR_ANOTHER):
+        use(client, shared)
+
+
+@pytest.mark.parametrize("send", [*SENDS, "count", "copy"])
+@pytest.mark.parametrize("add", ADDITIONS.values(), ids=ADDITIONS)
+def test_the_next_request_of_a_worker_inherits_nothing_but_may_name_the_same(client, add, send):
+    shared = client.query.get(Order)
+
+    with ThreadPoolExecutor(1) as worker:
+        for _ in range(2):
+            worker.submit(lambda: USES[send](client, add(shared))).result()
+            with pytest.raises(QueryValueError, match=FOR_ANOTHER):
+                worker.submit(USES[send], client, shared).result()
+
+
+def test_two_requests_that_add_filters_at_once_do_not_get_both(query):
+    in_new_thread(query.and_where, SMALL)
+
+    with pytest.raises(QueryValueError, match=FOR_ANOTHER):
+        query.and_where(POSITIVE).do()
+
+
+def test_a_pickle_does_not_hand_on_the_tenant_of_another():
+    query = GetBuilder("Order", ["n"], None)
+    in_new_thread(query.with_tenant, "anna")
+
+    with pytest.raises(QueryValueError, match=FOR_ANOTHER):
+        pickle.loads(pickle.dumps(query)).build()
+
+
+def test_a_copy_with_a_tenant_of_its_own_is_built_whole(query):
+    in_new_thread(lambda: query.with_tenant("ben").do())
+
+    for name in "anna", "ben":
+        own = query.copy().with_tenant(name)
+        assert [set(in_new_thread(values, own, "owner")) for _ in range(2)] == [{name}, {name}]
+
+
+def test_a_query_that_was_built_whole_is_sent_by_any_thread_or_task(query):
+    query.with_tenant("ben").with_where(SMALL)
+
+    async def requests():
+        repeating = asyncio.to_thread(lambda: values(query.with_tenant("ben").and_where(SMALL)))
+        in_executor = asyncio.get_running_loop().run_in_executor(None, values, query)
+        return [await asyncio.to_thread(values, query), *await asyncio.gather(repeating, in_executor), values(query)]
+
+    assert list(map(sorted, asyncio.run(requests()))) == [[0, 1, 2]] * 4
+
+
+def test_a_handler_may_complete_and_send_a_query_that_was_made_for_it(client):
+    async def handler(query, name):
+        query.with_tenant(name).with_additional("id")
+        found = await asyncio.to_thread(values, query, "owner")
+        assert name in query.build()
+        return set(found)
+
+    async def requests():
+        return await asyncio.gather(*(handler(client.query.get("Order", ["owner"]), name) for name in ("anna", "ben")))
+
+    assert asyncio.run(requests()) == [{"anna"}, {"ben"}]
+
+
+def test_a_worker_reads_pages_from_its_copy_of_a_query_that_was_made_for_it(client):
+    def pages(query):
+        query = query.copy().with_tenant("ben").with_sort(Order.n.asc()).with_limit(2)
+        return query.count(), [[order.n for order in query.with_offset(offset).do()] for offset in (0, 2)]
+
+    assert in_new_thread(pages, client.query.get(Order)) == (4, [[0, 1], [2, 3]])
+
+
+def test_the_tasks_of_the_asyncio_client_inherit_no_tenant():
+    async def request(query, name):
+        return await (query.with_tenant(name) if name else query).do()
+
+    async def requests():
+        async with weaviate.AsyncClient(":memory:") as client:
+            await client.schema.create_class(DEFINITION)
+            await client.schema.add_class_tenants("Order", ["ben"])
+            await client.data_object.create({"n": 1}, "Order", tenant="ben")
+            shared = client.query.get(Order)
+            return await asyncio.gather(request(shared, "ben"), request(shared, None), return_exceptions=True)
+
+    [order], error = asyncio.run(requests())
+
+    assert (order.n, type(error)) == (1, QueryValueError)
+
+
+def test_later_cells_of_a_notebook_can_add_a_filter_and_send_it_again(client):
+    async def cell(function, *arguments):
+        return function(*arguments)
+
+    with asyncio.Runner() as runner:
+        query = runner.run(cell(client.query.get, Order))
+        runner.run(cell(query.with_where, SMALL))
+
+        assert [runner.run(cell(query.count)) for _ in range(2)] == [3, 3]
+
+
+@contextmanager
+def a_thread():
+    """Yield a function that runs a call in one thread, and returns its result."""
+    with ThreadPoolExecutor(1) as pool:
+        yield lambda *call: pool.submit(*call).result()
+
+
+@contextmanager
+def two_threads():
+    with a_thread() as first, a_thread() as second:
+        yield first, second
+
+
+@contextmanager
+def two_tasks():
+    """Yield two such functions, each for one task. Both tasks are in the same loop."""
+    loop, queues = asyncio.new_event_loop(), [asyncio.Queue(), asyncio.Queue()]
+
+    async def serve(queue):
+        while job := await queue.get():
+            result, function, *arguments = job
+            try:
+                result.set_result(function(*arguments))
+            except Exception as error:
+                result.set_exception(error)
+
+    async def serve_both():
+        await asyncio.gather(*map(serve, queues))
+
+    def run_in(queue, *call):
+        loop.call_soon_threadsafe(queue.put_nowait, (result := Future(), *call))
+        return result.result()
+
+    with ExitStack() as stack:
+        stack.callback(loop.close)
+        stack.enter_context(ThreadPoolExecutor(1)).submit(loop.run_until_complete, serve_both())
+        for queue in queues:
+            stack.callback(loop.call_soon_threadsafe, queue.put_nowait, None)
+        yield [partial(run_in, queue) for queue in queues]
 
 
 @pytest.mark.stress
-def test_no_order_of_calls_gives_a_thread_the_rows_of_another(client):
-    """The threads take turns. Each answer must have the tenant and the number that its thread has named last."""
+@pytest.mark.parametrize("callers", [two_threads, two_tasks])
+def test_no_order_of_calls_gives_a_caller_the_rows_of_another(client, callers):
+    """The callers take turns, and a request ends with its call. It may set a tenant, a filter, both or nothing.
+
+    Each answer has exactly what the query was built with, and what its request has named. As long as the maker is
+    alone, all its calls count as one request.
+    """
     clauses = {
         "owner": lambda query, name: query.with_tenant(name),
         "n": lambda query, number: query.with_where({"path": ["n"], "operator": "Equal", "valueInt": number}),
     }
     choices = {"owner": ["anna", "ben"], "n": [1, 2]}
-    changes = checked = 0
-    with ThreadPoolExecutor(1) as first, ThreadPoolExecutor(1) as second:
-        for seed in range(300):
+    seen = Counter()
+    with callers() as (maker, other):
+        for seed in range(400):
             draw = random.Random(seed)
-            query = first.submit(client.query.get, "Order", ["owner", "n"]).result()
-            named = {first: {}, second: {}}
+            query = maker(client.query.get, "Order", ["owner", "n"])
+            built, named = {"owner": "anna"}, {maker: {}, other: {}}
+            is_alone, is_sent = True, False
             share = draw.choice([0.1, 0.3, 0.5])
             for _ in range(14):
-                thread = second if draw.random() < share else first
+                caller = other if draw.random() < share else maker
+                is_alone &= caller is maker
                 step = draw.choice(["owner", "owner", "n", "n", "do", "do", "do", "copy"])
                 if step in clauses:
                     value = draw.choice(choices[step])
                     with suppress(QueryValueError):
-                        thread.submit(clauses[step], query, value).result()
-                        changes += named[thread].get(step, value) != value
-                        named[thread][step] = value
+                        caller(clauses[step], query, value)
+                        seen["changes"] += named[caller].get(step, value) != value
+                        (built if is_alone and not is_sent else named[caller])[step] = value
+                    continue
+                meant = built | named[caller]
+                try:
+                    found = caller(rows, query if step == "do" else caller(query.copy))
+                except QueryValueError:
+                    assert not is_alone, seed
+                    seen["refused"] += 1
                 else:
-                    sent = query if step == "do" else thread.submit(query.copy).result()
-                    found = thread.submit(rows, sent).result()
-                    assert found, seed
-                    assert all(row.items() >= named[thread].items() for row in found), seed
-                    checked += all(named.values())
+                    numbers = [meant["n"]] if "n" in meant else range(4)
+                    expected = [(meant["owner"], number) for number in numbers]
+                    assert sorted((row["owner"], row["n"]) for row in found) == expected, seed
+                    is_sent |= step == "do"
+                    seen["shared, with own clauses" if named[caller] else "shared, with none"] += not is_alone
+                if not is_alone:
+                    named[caller] = {}
 
-    assert min(changes, checked) > 50
+    assert len(seen) == 4
+    assert min(seen.values()) > 50
 
 
 # After a failure
