@@ -22,7 +22,7 @@ from weaviate.types import UUID, ClassName, TypedClass, VectorInput, is_mapping
 if TYPE_CHECKING:
     from weaviate.classes.record import Model
 
-DICT_TRAITS = Traits(is_whole=True)
+DICT_TRAITS = Traits()
 
 
 class WriteCall(NamedTuple):
@@ -65,7 +65,7 @@ def traits_of(item: object) -> Traits:
     """Return the traits of a typed object or of a row of `with_extra_properties`. The jobs need no others."""
     if type(item) is ExtraRow:
         extra = {name: value for name, value in item.items() if name in item.extra_names}
-        return Traits(marks.marks_of_extra_values(extra), is_whole=True, extra_values=extra)
+        return Traits(marks.marks_of_extra_values(extra), extra_values=extra)
     if isinstance(item, TypedClass):
         typed: Any = item
         return Traits(marks.READ if typed._origin.was_read else 0, typed)

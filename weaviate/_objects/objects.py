@@ -395,13 +395,11 @@ def upsert_object(
     *,
     as_batch: bool = False,
 ) -> Flow[None]:
-    """Replace an object, or create it if it is missing. In an `expiring` class, an expired object is missing.
+    """Replace an object, or create it if it is missing. In an `expiring` class, an object may expire meanwhile.
 
     A batch of one object would do both in one request. But it gives a replaced object a new creation time, always needs
     the permission to create, and reports a rejected object without a status.
     """
-    if expiring:
-        yield from expiring.make_room_for_replacement(body["id"])
     for _ in range(RACES):
         try:
             return (yield from replace_object(apis, body, consistency_level, sent, expiring, as_batch=as_batch))

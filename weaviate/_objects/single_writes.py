@@ -43,8 +43,10 @@ class SingleWrite(NamedTuple):
 
     def replace(self, class_name: ClassName | None, *, upsert: bool) -> Flow[None]:
         """Replace the object. With `upsert`, create it if it is missing."""
-        body, as_batch = yield from self._prepared(self._target("replace"))
         write, expiring = objects.upsert_object if upsert else objects.replace_object, self._expiring(class_name)
+        if upsert and expiring and self.given.uuid:  # before the rules, which would keep an expired object's vectors
+            yield from expiring.make_room_for_replacement(self.given.uuid)
+        body, as_batch = yield from self._prepared(self._target("replace"))
         yield from write(self.connection.apis, body, self.level, self.given.sent, expiring, as_batch=as_batch)
 
     def _target(self, kind: Kind) -> Target:

@@ -221,11 +221,20 @@ def test_a_replacement_with_upsert_removes_the_expired_object_first(memories):
     assert memories.deletions()
 
 
+def test_it_does_not_keep_the_vector_of_the_expired_object(memories):
+    name = memories.model.__collection__
+
+    memories.client.data_object.replace({"text": "sea"}, memories.model, uuid_of(0), upsert=True, tenant="a")
+
+    new = memories.direct.data_object.get_by_id(uuid_of(0), class_name=name, with_vector=True, tenant="a")
+    assert (new["properties"], new.get("vector")) == ({"text": "sea"}, None)
+
+
 def test_it_renews_an_object_that_can_not_be_removed():
     memories = Memories()
     memories.before[DELETION] = status(403)
 
-    memories.client.data_object.replace(memories.model(uuid=uuid_of(0), n=9), upsert=True, tenant="a")
+    memories.client.data_object.replace(memories.model(uuid=uuid_of(0), n=9), vector=[1, 0], upsert=True, tenant="a")
 
     assert memories.numbers() == [9, 1]
 

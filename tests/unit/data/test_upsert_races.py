@@ -111,6 +111,6 @@ def test_an_object_that_has_not_expired_is_replaced_without_a_delete():
     memory = create(shop.other, "_creationTimeUnix", DAY)
     store(shop.other, memory, [0])
 
-    shop.client.data_object.replace(memory(uuid=uuid_of(0), n=9), upsert=True)
+    shop.client.data_object.replace(memory(uuid=uuid_of(0), n=9), vector=[1, 0], upsert=True)
 
     assert shop.writes == ["PUT"]

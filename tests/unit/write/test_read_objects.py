@@ -130,11 +130,10 @@ def test_an_original_that_was_deleted_is_restored_without_a_read(write):
     assert (notes.values(), notes.reads()) == (VALUES, 0)
 
 
-@pytest.mark.parametrize("values", [{"title": "tides", "likes": 2}, {"likes": 2}], ids=str)
-def test_a_replacement_by_a_model_keeps_the_vector_if_no_text_changes(values):
+def test_a_replacement_by_a_model_keeps_the_vector_if_no_text_changes():
     notes = Notes()
 
-    notes.own.data_object.replace(Row(**values), notes.model, ONE)
+    notes.own.data_object.replace(Row(title="tides", likes=2), notes.model, ONE)
 
     assert notes.vectors() == OLD
 

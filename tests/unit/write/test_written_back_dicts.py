@@ -5,9 +5,11 @@ from enum import Enum
 from uuid import UUID
 
 import numpy as np
+import pydantic
 import pytest
 
 from tests.support.definitions import ONE, THREE, TWO, prop, stored
+from tests.support.expiring_classes import typed
 from tests.support.stand_ins import DisguisedLocalMode, answer
 
 VECTOR = [1.0, 2.0]
@@ -130,6 +132,39 @@ def test_a_new_text_is_written_with_the_vector_that_is_given(client, given):
     client.data_object.replace(read(client) | {"title": "Waves"}, "Post", ONE, given)
 
     assert (read(client)["title"], vector(client)) == ("Waves", given or None)
+
+
+Post = typed({"class": "Post", "vectorizer": "none", "properties": POST[:3]})
+
+
+def as_model(values):
+    return pydantic.create_model("Row", **{name: (object, value) for name, value in values.items()})()
+
+
+@pytest.mark.parametrize("upsert", [False, True])
+@pytest.mark.parametrize("make", [dict, as_model, lambda values: Post(**values)], ids=["dict", "model", "typed"])
+class TestEachContainer:
+    def test_it_keeps_the_own_vector_of_the_same_text(self, client, make, upsert):
+        client.data_object.replace(make({"title": "Tides", "likes": 2}), Post, ONE, upsert=upsert)
+
+        assert (read(client), vector(client)) == ({"title": "Tides", "likes": 2}, VECTOR)
+
+    @pytest.mark.parametrize("values", [{"title": "Waves"}, {"title": None}, {"likes": 2}], ids=str)
+    def test_it_needs_a_vector_for_another_text(self, client, make, upsert, values):
+        item = make(values)
+        with pytest.raises(ValueError, match="would erase its vector"):
+            client.data_object.replace(item, Post, ONE, upsert=upsert)
+        assert (read(client)["title"], vector(client)) == ("Tides", VECTOR)
+
+        for given in [3.0, 4.0], []:
+            client.data_object.replace(item, Post, ONE, given, upsert=upsert)
+            assert (read(client).get("title"), vector(client)) == (values.get("title"), given or None)
+
+
+def test_an_upsert_creates_a_built_object_without_a_vector(client):
+    client.data_object.replace(Post(uuid=TWO, title="Waves"), upsert=True)
+
+    assert read(client, TWO) == {"title": "Waves"}
 
 
 def test_a_new_text_of_an_object_without_a_vector_is_written(client):
