@@ -381,7 +381,7 @@ def test_without_the_permission_to_delete_an_upsert_of_one_object_renews_it_if_i
     by_date, by_creation = all_expired(admin, "until"), all_expired(admin, "_creationTimeUnix")
 
     with weaviate.Client(url, key_for(admin, by_date)) as client:
-        client.data_object.replace(by_date(uuid=uuid_of(0), n=9), upsert=True)
+        client.data_object.replace(by_date(uuid=uuid_of(0), n=9), vector=[1, 0], upsert=True)
     with weaviate.Client(url, key_for(admin, by_creation)) as client:
         with pytest.raises(weaviate.WeaviateBaseError, match="expired.* permission delete_data"):
             client.data_object.replace(by_creation(uuid=uuid_of(0), n=9), upsert=True)

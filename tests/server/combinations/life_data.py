@@ -1,7 +1,9 @@
 """The class whose objects have drawn lives, and the calls that write them."""
 
 import copy
+import os
 from contextlib import contextmanager
+from unittest.mock import patch
 
 from tests.server.combinations.life_rules import Place
 from tests.server.combinations.workbench import workbench
@@ -35,7 +37,8 @@ VECTOR = [1.0, 2.0]
 
 @contextmanager
 def life_workbench(address):
-    with workbench(address, [DEFINITION]) as bench:
+    # The oracle judges properties, and the refusal of a new text without a vector would hide what a write stores.
+    with patch.dict(os.environ, WEAVIATE_TYPED_ACCEPT="erased-vector"), workbench(address, [DEFINITION]) as bench:
         bench.admin.schema.create_class(DEFINITION)
         bench.admin.schema.add_class_tenants(NAME, TENANTS)
         yield bench
