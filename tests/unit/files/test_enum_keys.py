@@ -100,3 +100,9 @@ def test_the_objects_of_other_members_are_not_taken_for_strays(books, caplog):
 
     assert notes(books) == {free: "old", pro: "new", team: "old"}
     assert "not derived" not in caplog.text
+
+
+def test_the_text_of_a_member_gives_its_former_uuid(books):
+    plans = PLANS["str and Enum"]
+
+    assert store_under_former_uuids(books, plans) == [key_uuid("Book", str(plan)) for plan in plans]

@@ -14,7 +14,7 @@ NAMES = {
     "1.5 LITER": "column1_5Liter",
     "2019": "year2019",
     "2020": "year2020",
-    "ID": "sourceId",
+    "ID": "columnId",
     "max_temp": "maxTemp",
     "Min_Temp": "minTemp",
     "AIR_TEMP": "airTemp",
@@ -44,7 +44,7 @@ def test_each_source_gives_the_same_names_in_an_import_and_in_a_later_update(boo
     (stored,) = books.objects().values()
     assert stored["properties"] == {to: f"new {name}" for name, to in NAMES.items()} | {
         "sku": "a",
-        "sourceId": "old ID",
+        "columnId": "old ID",
     }
     assert all(f"{name!r} as {to}" in caplog.text for name, to in NAMES.items() if name != to)
 
@@ -101,9 +101,20 @@ def test_a_number_or_a_date_in_the_header_stops_the_import(books, cell):
     assert not books.client.schema.exists("Book")
 
 
-@pytest.mark.parametrize("header", ["max_temp,maxTemp", "ID,Source ID"])
+@pytest.mark.parametrize("header", ["max_temp,maxTemp", "ID,Column ID"])
 def test_two_columns_that_would_get_one_property_stop_the_import(books, header):
     with pytest.raises(ValueError, match="are both the property"):
         books.load(books.file("a.csv", f"sku,{header}\na,b,c\n"), uuid="sku")
 
     assert not books.client.schema.exists("Book")
+
+
+@pytest.mark.parametrize("form", ["csv", "pandas", "dicts"])
+def test_a_column_id_beside_the_key_is_a_property_like_any_other(books, form):
+    books.create(sku="text", sourceId="text")
+
+    for value in "A1", "B2", None:
+        rows = written([{"sku": "a", "ID": value, "sourceId": "crm"}], form, books.folder)
+        books.client.batch.update_objects("Book", rows, uuid="sku", upsert=True, delete_missing="all")
+
+        assert (books.column("columnId"), books.column("sourceId")) == ([value], ["crm"])
