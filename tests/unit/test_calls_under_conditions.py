@@ -59,7 +59,7 @@ batch.import_objects                 3       3      3      3      4        4!   
 batch.import_objects:skip            3       3      3      3      3       10!     6     3     3                3
 batch.import_objects:skip_many       3       3      3      3      3       10!     6     3     3                3
 batch.update_objects                 3       3      3      3      5        9!     3     3     3                5
-batch.update_objects:upsert          6       6      6      6      8       10!     6     6     6                8
+batch.update_objects:upsert          4       4      4      4      6       10!     6     4     4                6
 batch.update_objects:where           4       4      4      4      4        5!     6     4     4                4
 batch.update_objects:exact           4       4      4      4      4        7!    3!     4     4                4
 batch.delete_objects                 3       3      3      3      3        4!     3     3     3                3
@@ -103,7 +103,7 @@ batch.import_objects                6     6       24        10              12  
 batch.import_objects:skip           6     6       24        10              12                         16
 batch.import_objects:skip_many      8     6       24        10              12                         16
 batch.update_objects                6     6       24        10              16                         11
-batch.update_objects:upsert         9    10       29        13              19                         14
+batch.update_objects:upsert         7     8       27        11              17                         14
 batch.update_objects:where          7     7       25        13              23                         27
 batch.update_objects:exact          7     7       25        15              25                         27
 batch.delete_objects                P    5!       5!        3!              3!                         4!
@@ -191,7 +191,7 @@ batch.import_objects                                  5                    10   
 batch.import_objects:skip                             7                    14         6                      9
 batch.import_objects:skip_many                        7                    14         6                      9
 batch.update_objects                                  2                     4         6                      5
-batch.update_objects:upsert                           5                     9         9                      8
+batch.update_objects:upsert                           5                     9         7                      8
 batch.update_objects:where                           18                    25         7                     15
 batch.update_objects:exact                           18                    25         7                     15
 batch.delete_objects                                  5                    9!         3                      5
@@ -235,7 +235,7 @@ batch.import_objects                  7           7           13             13 
 batch.import_objects:skip             6           6           17             17                   17
 batch.import_objects:skip_many        6           6           23             23                   23
 batch.update_objects                  3           3            8              8                    8
-batch.update_objects:upsert           6           6           11             11                   11
+batch.update_objects:upsert           4           4           10             10                   10
 batch.update_objects:where            6           5           11             13                   13
 batch.update_objects:exact            6           5           12             13                   13
 batch.delete_objects                  4           4           4?             4?                   4?
