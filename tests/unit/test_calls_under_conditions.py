@@ -103,7 +103,7 @@ batch.import_objects                6     6       24        10              12  
 batch.import_objects:skip           6     6       24        10              12                         16
 batch.import_objects:skip_many      8     6       24        10              12                         16
 batch.update_objects                6     6       24        10              16                         11
-batch.update_objects:upsert         7     8       27        11              17                         14
+batch.update_objects:upsert         7     8       25        11              17                         14
 batch.update_objects:where          7     7       25        13              23                         27
 batch.update_objects:exact          7     7       25        15              25                         27
 batch.delete_objects                P    5!       5!        3!              3!                         4!

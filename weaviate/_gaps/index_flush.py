@@ -24,7 +24,7 @@ from itertools import islice
 from weaviate._core.arguments import batched
 from weaviate._core.definitions import has_several_shards, section
 from weaviate._core.server_faults import FLUSH_NEEDS_MATCH
-from weaviate._gaps.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes
+from weaviate._gaps.index_gaps import CHECK_ERRORS, IndexGaps, checks_indexes, log_gaps
 from weaviate._server.catalog import Catalog
 from weaviate._server.own_permissions import may_delete, recent_permissions
 from weaviate._server.patience import may_pass
@@ -118,7 +118,8 @@ def find_lost_vectors(
     """Return by tenant the `written` uuids that an index lacks, if the server can have restarted since `started`.
 
     `started` is a time of the connection's clock. Nothing points to a crash, so the check does not wait for queued
-    vectors, and its failure is only logged. With `checks_links`, it also returns what `IndexGaps.without_links` finds.
+    vectors, and its failure is only logged. With `checks_links`, it also logs what `IndexGaps.without_links` finds.
+    A graph can leave an object without links by itself, so that shows no crash.
     """
     if connection.clock() - started < _RESTART_SECONDS or not (any(written.values()) and checks_indexes(connection)):
         return {}
@@ -135,10 +136,11 @@ def find_lost_vectors(
         try:
             if not (yield from gaps.looks_whole(uuids)) and (missing := (yield from gaps.find(uuids))):
                 return missing
-            return (yield from gaps.without_links(uuids)) if checks_links else []
+            if checks_links and (unlinked := (yield from gaps.without_links(uuids))):
+                log_gaps(name, tenant, f"Its graph has no link to {unlinked[0]}, as can happen after a crash")
         except CHECK_ERRORS as error:
             _LOG.info(_NOT_CHECKED, name, error)
-            return []
+        return []
 
     lost = yield from concurrently([find(tenant) for tenant in tenants], _PAGES_AT_ONCE)
     return {tenant: uuids for tenant, uuids in zip(tenants, lost, strict=True) if uuids}

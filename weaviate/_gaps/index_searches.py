@@ -51,6 +51,9 @@ _NARROW = 10
 _ISLAND = 100
 """The same after a cut. An island with fewer objects can't fill the results."""
 
+_MOST_CUT_LINKS = 16
+"""A crash takes the links of only the last nodes. If more lack them, a vector near all others has displaced them."""
+
 _MANY_TWINS = 16
 """From about this many equal vectors on, they fill each other's links, and a healthy index returns only some."""
 
@@ -295,7 +298,7 @@ class VectorIndex:
         if max(Counter(round(distance, 5) for distance in near.values()).values()) >= _MANY_TWINS:
             return []  # equal vectors cut others off too, and no write repairs that
         unreached = yield from self.unreached(uuids)
-        if len(self._mainland) >= self._searches.most:
+        if len(self._mainland) >= self._searches.most or len(unreached) > _MOST_CUT_LINKS:
             return []
         probes = yield from self.probe_after_cut(unreached)
         return [uuid for uuid, probe in probes.items() if probe.needs_links or uuid in probe.island]

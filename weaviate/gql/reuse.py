@@ -4,8 +4,8 @@ Clauses change a builder in place, as in v3. So a builder refuses a change that 
 another:
 
 * A builder is built until it is sent, or until a second thread, greenlet or task uses it. A tenant or filter that is
-  added later goes only into the next call or copy of a caller who has named it. It can't go into the call after that,
-  because the worker of a pool serves another request by then.
+  added later goes only into the next call or copy of a caller who has named it, and into later ones until the function
+  that has named it returns. After that, the worker of a pool may serve another request.
 * It takes one filter by `with_where`, and one value for each clause in `_ONE_VALUE`.
 * From the call that sends it, only its page can change. After `count`, the clauses that were not counted can too.
 * If that call fails, the builder can be corrected. Only the filter and the sort that it sent take no additions.
@@ -23,13 +23,17 @@ from collections.abc import Container, Iterable, Mapping
 from contextlib import suppress
 from contextvars import ContextVar
 from dataclasses import dataclass, field
+from inspect import currentframe
 from threading import RLock, get_ident, local
+from traceback import walk_stack
+from types import FrameType
 from typing import Any
 
 from graphql import ValueNode
 
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.where import differs_only_in_values, has_filter, is_same_filter
+from weaviate.warnings import _caller  # pyright: ignore[reportPrivateUsage]
 
 SELECTION = "selection"
 """The name for all clauses that select something, such as `with_additional`."""
@@ -100,7 +104,12 @@ class _Addition:
     node: ValueNode
     callers: set[_Caller | None] = field(default_factory=set[_Caller | None])
     """Those who have named it since their last call."""
-    last_caller: _Caller | None = None
+    frame: FrameType | None = None
+    """The call of the program's function that has named it last."""
+
+    def is_for(self, own: set[_Caller | None]) -> bool:
+        """Return True if one of these callers has just named it, or if the function that did so leads to this call."""
+        return not self.callers.isdisjoint(own) or any(each is self.frame for each, _ in walk_stack(currentframe()))
 
 
 def _includes(name: str, whole: ValueNode, part: ValueNode) -> bool:
@@ -214,7 +223,7 @@ class Usage:
         _NAMER.set(caller := _current_caller())
         for each in repeated:
             each.callers.add(caller)
-            each.last_caller = caller
+            each.frame, _ = _caller()
 
     def for_copy(self) -> Usage:
         """Return the usage of a copy, which can't be sent with the additions that the current caller has not named."""
@@ -223,23 +232,23 @@ class Usage:
             if not self._additions:
                 return Usage(self._is_reusable)
             own = {_current_caller(), _NAMER.get()}
-            foreign = [_Addition(each.name, each.node) for each in self._foreign() if each.callers.isdisjoint(own)]
+            foreign = [_Addition(each.name, each.node) for each in self._foreign() if not each.is_for(own)]
             for each in self._additions:
                 each.callers -= own
             return Usage(self._is_reusable, foreign)
 
     def _foreign(self) -> list[_Addition]:
         """Return the additions that another caller may have made."""
-        return [each for each in self._additions if self._only_caller is None or each.last_caller is None]
+        return [each for each in self._additions if self._only_caller is None or each.frame is None]
 
     def refuse_foreign_additions(self) -> None:
         """Raise `QueryValueError` if the builder has a tenant or filter that is not for the current caller."""
         if not self._additions:
             return
         self.touch()
-        own = {_current_caller(), _NAMER.get()} - {None}
+        own = {_current_caller(), _NAMER.get()}
         for each in self._foreign():
-            if own.isdisjoint({*each.callers, each.last_caller}):
+            if not each.is_for(own):
                 clause = "filter" if each.name == "where" else each.name
                 raise QueryValueError(
                     f"this query has a {clause} that was added for another thread, task or call. Copy a query that is "

@@ -156,16 +156,21 @@ def test_a_long_import_whose_key_may_not_search_does_not_log_that_the_server_was
     assert "away" not in caplog.text
 
 
-@pytest.mark.parametrize("is_seen", [True, False])
-def test_an_import_raises_for_rows_whose_links_a_crash_has_lost(server, clock, is_seen):
+def test_an_import_raises_for_rows_whose_links_a_crash_has_lost(server):
     server.unlinked.update([uid(8), uid(9)])
-    if is_seen:
-        fail_once(server, "POST")
-    else:
-        after_a_long_batch(server, clock, lambda _: None)
+    fail_once(server, "POST")
 
     with pytest.raises(WeaviateBaseError, match=r"miss 2 objects of Note.*repair_index"):
         import_in_batches(server)
+
+
+def test_a_long_import_only_logs_rows_without_links_if_nothing_shows_a_crash(server, clock, caplog):
+    server.unlinked.update([uid(8), uid(9)])
+    after_a_long_batch(server, clock, lambda _: None)
+
+    assert import_in_batches(server).stored == 30
+
+    assert f"repair_index('Note'). Its graph has no link to {uid(8)}" in caplog.text.replace('"', "'")
 
 
 def test_a_long_import_of_equal_vectors_succeeds_although_a_graph_misses_some(server, clock):

@@ -506,6 +506,28 @@ def test_a_worker_reads_pages_from_its_copy_of_a_query_that_was_made_for_it(clie
     assert in_new_thread(pages, client.query.get(Order)) == (4, [[0, 1], [2, 3]])
 
 
+def test_a_handler_may_send_a_query_that_was_made_for_it_until_it_returns(client):
+    def pages(query):
+        query.with_tenant("ben").with_sort(Order.n.asc()).with_limit(2)
+        return query.count(), [[order.n for order in query.with_offset(offset).do()] for offset in (0, 2)]
+
+    query = client.query.get(Order)
+    with ThreadPoolExecutor(1) as worker:
+        assert worker.submit(pages, query).result() == (4, [[0, 1], [2, 3]])
+
+        for use in query.do, query.build:
+            with pytest.raises(QueryValueError, match=FOR_ANOTHER):
+                worker.submit(use).result()
+
+
+def test_a_chain_of_threads_hands_on_copies(client):
+    scoped = in_new_thread(lambda: client.query.get("Order", ["n"]).with_tenant("ben"))
+
+    filtered = in_new_thread(lambda: scoped.copy().and_where(SMALL))
+
+    assert sorted(in_new_thread(values, filtered)) == [0, 1, 2]
+
+
 def test_the_tasks_of_the_asyncio_client_inherit_no_tenant():
     async def request(query, name):
         return await (query.with_tenant(name) if name else query).do()
