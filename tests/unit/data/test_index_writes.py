@@ -390,14 +390,14 @@ def written(check, numbers=range(8)):
 @pytest.mark.parametrize(
     ("settings", "tenant", "numbers"),
     [
-        ({}, None, [6, 7]),
-        ({"multiTenancyConfig": {"enabled": True, "autoTenantCreation": True}}, "anna", [6, 7]),
+        ({}, None, [0, 6, 7]),
+        ({"multiTenancyConfig": {"enabled": True, "autoTenantCreation": True}}, "anna", [0, 6, 7]),
         ({"shardingConfig": {"desiredCount": 2}}, None, [7]),
         ({"vectorIndexType": "flat"}, None, [7]),
     ],
     ids=["one shard", "a tenant", "two shards", "no graph"],
 )
-def test_only_nodes_of_the_cut_request_in_one_graph_are_written_for_a_probe(settings, tenant, numbers):
+def test_unlinked_nodes_are_written_only_if_the_class_has_one_graph(settings, tenant, numbers):
     check = with_graph(definition=NOTES | settings, tenant=tenant)
     check.server.unlinked.update([FIRST, uid(6)])
 
@@ -439,14 +439,15 @@ def test_an_island_is_told_from_the_rest_of_the_graph_if_its_node_is_the_only_on
     assert written(check, [6, 7]) == ([6, 7], {})
 
 
-def test_a_node_without_links_gets_one_try_if_there_is_no_island():
-    check = with_graph()
+@pytest.mark.parametrize(("occasion", "tries"), [("job", 1), ("call", 8)])
+def test_a_node_without_links_gets_one_try_in_a_job_and_more_in_a_call(occasion, tries):
+    check = with_graph(occasion)
     check.server.unlinked.add(uid(6))
     check.server.heals = False
 
     written(check)
 
-    assert check.server.patched().count(uid(6)) == 2
+    assert check.server.patched().count(uid(6)) == 2 * tries
 
 
 def test_a_failure_in_one_graph_is_reported_although_the_next_graph_has_none():
