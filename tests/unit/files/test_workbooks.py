@@ -172,3 +172,5 @@ def test_whole_numbers_give_the_content_uuids_of_an_int_property(books):
 
     assert books.column("qty") == [0.5, 2, 3]
     assert uuids < set(books.objects())
+    stored_mark = books.client.schema.get("Book")["properties"][1]["description"]
+    assert stored_mark == "Numbers, which were whole in the first file."
