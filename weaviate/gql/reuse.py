@@ -254,6 +254,7 @@ class Usage:
                     f"this query has a {clause} that was added for another thread, task or call. Copy a query that is "
                     "shared or handed over before you add to it, as in query = query.copy()"
                 )
+            each.callers -= own  # the text of a query can be sent too
 
     def take_page(self, arguments: Mapping[str, ValueNode]) -> None:
         """Record that this thread sends `arguments`. Raises `QueryValueError` if it has asked for another page."""

@@ -439,7 +439,7 @@ def test_a_request_does_not_inherit_the_tenant_or_filter_of_another(client, add,
         use(client, shared)
 
 
-@pytest.mark.parametrize("send", [*SENDS, "count", "copy"])
+@pytest.mark.parametrize("send", [*SENDS, "count", "copy", "text"])
 @pytest.mark.parametrize("add", ADDITIONS.values(), ids=ADDITIONS)
 def test_the_next_request_of_a_worker_inherits_nothing_but_may_name_the_same(client, add, send):
     shared = client.query.get(Order)
