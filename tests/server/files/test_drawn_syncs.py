@@ -15,6 +15,7 @@ NOTE = typed(note="text")
 
 pytestmark = [
     pytest.mark.same_on_all_versions,
+    pytest.mark.since("1.30"),  # a create on 1.24 rejects a list of texts of which only some look like dates or uuids
     pytest.mark.not_for("reopened", reason="it closes the file while other requests run"),
 ]
 

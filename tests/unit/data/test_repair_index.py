@@ -217,7 +217,7 @@ def test_the_error_has_the_uuid_of_each_object_that_stays_without_links():
     with pytest.raises(WeaviateBaseError, match=r"3 objects could not be repaired.*Rebuild the index") as raised:
         repair(server)
 
-    assert re.findall(r"[0-9a-f-]{36}", str(raised.value)) == uids(3, 7, 37)
+    assert sorted(re.findall(r"[0-9a-f-]{36}", str(raised.value))) == uids(3, 7, 37)
 
 
 @pytest.mark.stress
