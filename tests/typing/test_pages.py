@@ -40,6 +40,9 @@ async def run(client: {owner}Client, aclient: {async_owner}Client) -> None:
     page = client.query.get(Ticket).with_hybrid("refund", depth=500).with_limit(20).page(products)
     print(page.total, page.hits, page[products])
 
+    query = client.query.get(Ticket).with_hybrid("storage shelf", depth=300)
+    page = query.with_sort(Ticket.replies.asc()).with_limit(20).page(products)
+
     assert_type(page.total, int)
     assert_type(page.hits[0].replies, int | None)
     tickets: Sequence[Ticket] = page.hits

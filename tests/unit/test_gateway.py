@@ -364,8 +364,9 @@ def test_a_huge_number_beside_a_vector_is_an_error_of_the_query():
             "query": "query ($near: GetObjectsArticleNearVectorInpObj) {Get {Article(nearVector: $near) {title}}}",
             "variables": {"near": {"vector": [1, 0], "depth": 50}},
         },
+        {"query": '{Get {Article(nearVector: {vector: [1, 0], depth: 50}, sort: {path: "title"}) {title}}}'},
     ],
-    ids=["text", "variable"],
+    ids=["text", "variable", "sorted"],
 )
 def test_a_vector_search_is_ranked_to_its_depth(body):
     hit = reply_with("SearchReply", {"results": [ROW | {"metadata": {"id": UUID}}]})

@@ -61,7 +61,7 @@ def answer_ranked_page(stages: Sequence[Stage], query: StagedQuery) -> Flow[Json
     ask = query.asking("a page with its total")
     compares_ranking = has_safe_read_repair(connection.apis.release)
     try:
-        ranking = yield from answered_by(stages, search.ranking(ask, compares_ranking=compares_ranking))
+        ranking = yield from answered_by(stages, search.ranking(query, ask, compares_ranking=compares_ranking))
     except FailedRequestError as failed:
         return failed.answer
     hits = search.added_to({"data": {}}, search.page_of(ranking, ask, compares_ranking=compares_ranking))

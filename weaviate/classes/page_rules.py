@@ -30,14 +30,15 @@ def needs_ranking(arguments: Mapping[str, ValueNode]) -> bool:
     name = min(ALL_SEARCHES.intersection(arguments), default=None)
     if name is None:
         return False
-    if "sort" in arguments:
-        raise QueryValueError(f"page() can't sort a {name} search: leave with_sort out, or use a filter in its place")
     ends = _ends_of(arguments[name])
     if name in DEPTH_SEARCHES and "depth" in ends:
         return True
     if name not in DEPTH_SEARCHES and not has_threshold({name: ends}):
         raise QueryValueError(f"a {name} search matches every object, so page() needs its distance= or certainty=")
     with_depth = f"as in with_{name.replace('near', 'near_').lower()}(..., depth=1000)"
+    if "sort" in arguments:
+        advice = f"give it a depth, {with_depth}" if name in DEPTH_SEARCHES else "leave with_sort out, or use do()"
+        raise QueryValueError(f"page() can't sort a {name} search without a depth: {advice}")
     if "autocut" in arguments and value_from_ast_untyped(arguments["autocut"]):
         advice = f"give it a depth, {with_depth}" if name in DEPTH_SEARCHES else "use do()"
         raise QueryValueError(f"page() can't count a {name} search with autocut and without a depth: {advice}")

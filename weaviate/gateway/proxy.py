@@ -121,10 +121,10 @@ class _Query:
         is_safe = "consistencyLevel" not in self.text or has_safe_read_repair((yield from _release(context.catalog)))
         try:
             with_depth = self._with_depth(query, context, is_safe=is_safe) if self._may_have_depth() else None
+            if with_depth is not None:
+                return (yield from with_depth)
         except (QueryTypeError, QueryValueError) as error:
             return {"errors": [{"locations": [], "message": str(error), "path": None}]}
-        if with_depth is not None:
-            return (yield from with_depth)
         return (yield from self._send(query, self.operation_name, context, is_safe=is_safe))
 
     def _may_have_depth(self) -> bool:
@@ -157,7 +157,8 @@ class _Query:
         searches = depth_searches(classes)
         if not searches:
             return None
-        return cast("Flow[JsonObject]", answer_with_depth(roots, searches, ask, compares_ranking=is_safe))
+        staged = StagedQuery(query, self.operation_name, context)
+        return cast("Flow[JsonObject]", answer_with_depth(staged, roots, searches, ask, compares_ranking=is_safe))
 
 
 def _release(catalog: Catalog) -> Flow[tuple[int, ...]]:

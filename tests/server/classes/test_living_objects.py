@@ -101,6 +101,8 @@ def test_pages_and_totals_with_a_depth_have_the_living_objects_also_by_name(clie
 
     assert [row["n"] for row in page["data"]["Get"][name]] == LIVING[15:20]
     assert numbers(select(client, memory).with_bm25("sea", depth=20).with_offset(15).do()) == LIVING[15:20]
+    highest_first = select(client, memory).with_bm25("sea", depth=20).with_sort(memory.n.desc())
+    assert numbers(highest_first.do()) == LIVING[:20][::-1]
     assert count(client.query.aggregate(memory).with_hybrid("sea", vector=[1, 0], depth=1000)) == len(LIVING)
 
 

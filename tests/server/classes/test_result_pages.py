@@ -246,7 +246,9 @@ def test_a_clause_that_a_page_cannot_have_is_refused_before_any_request(weaviate
             r"nearVector search matches every object": new().with_near_vector([1, 0], certainty=0),
             "its distance= or certainty=": new().with_near_depth("AAAA", encode=False),
             "with groupBy": new().with_near_vector([1, 0], depth=5).with_group_by([ticket.product], 2, 2),
-            "can't sort": new().with_near_vector([1, 0], distance=0.1).with_sort(ticket.n.asc()),
+            "can't sort a nearVector search without a depth": new()
+            .with_near_vector([1, 0], distance=0.1)
+            .with_sort(ticket.n.asc()),
             "autocut and without a depth": new().with_bm25("refund").with_autocut(1),
             "Give the search a depth": new().with_bm25("refund login please", minimum_match=2),
             "only with a search": new().with_autocut(1),

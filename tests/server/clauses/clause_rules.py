@@ -43,7 +43,7 @@ def allowed_errors(draft):
     """Yield words of the errors with which the client or the server may refuse a query for objects."""
     if len(draft.searches) > 1:
         yield from SECOND_SEARCH_ERRORS
-    if draft.depth and draft.has("with_after", "with_group_by", "with_mmr", "with_sort"):
+    if draft.depth and draft.has("with_after", "with_group_by", "with_mmr"):
         yield "with depth can't be combined"
     if draft.offset and draft.has("with_autocut") and not draft.depth:
         yield "applies autocut to each page"
@@ -60,7 +60,8 @@ def allowed_errors(draft):
         yield "only after the boost has chosen the page"
     if draft.cursor and not is_plain_cursor(draft):
         yield "after"
-    if draft.sort_keys and draft.has("with_bm25", "with_hybrid", "with_boost", "with_group_by", "with_mmr"):
+    excludes_sort = draft.has("with_bm25", "with_hybrid", "with_boost", "with_group_by", "with_mmr")
+    if draft.sort_keys and excludes_sort and not draft.depth:
         yield "sort"
     if draft.sort_keys and draft.group and draft.has("with_boost"):  # only GraphQL sorts groups, and it has no boost
         yield 'Unknown argument "boost"'
@@ -102,7 +103,7 @@ def is_countable(draft):
 
 
 def has_total_on_page(draft):
-    if draft.has("with_group_by", "with_mmr") or (draft.searches and draft.sort_keys):
+    if draft.has("with_group_by", "with_mmr") or (draft.searches and draft.sort_keys and not draft.depth):
         return False
     return bool(draft.depth) or is_countable(draft) or (bool(draft.max_distance) and not draft.has("with_autocut"))
 
@@ -230,9 +231,9 @@ def check_page(draft, found):
     if draft.cursor:
         offers = [offer for offer in sorted_by(offers, [("uuid", "asc")]) if offer.uuid > draft.cursor]
     if draft.vector:  # only the nearest objects are sorted
-        offers = best_matches(draft, draft.depth or end)[:end]
+        offers = best_matches(draft, draft.depth or end)
     page = sorted_by(offers, draft.sort_keys)[draft.offset : end]
-    if draft.vector and draft.sort_keys and draft.limit and draft.offset % draft.limit == 0:
+    if draft.vector and draft.sort_keys and draft.limit and draft.offset % draft.limit == 0 and not draft.depth:
         page = sorted_page_of_search(draft)
     check("number of rows", len(found), len(page))
     if is_page_known(draft):

@@ -220,6 +220,8 @@ def search(a, b, c, **more):
 client.query.aggregate("Article").with_bm25("tides").with_meta_count().do()
 client.query.get("Article", "title").with_bm25("tides", depth=1000).with_offset(10).do()
 client.query.get("Article", "title").with_hybrid("tides", depth=number()).do()
+client.query.get("Article", "title").with_hybrid("tides", depth=300).with_sort({"path": "year"}).do()
+client.query.get(Article).with_bm25("tides", depth=300).with_sort(Article.year.asc()).with_limit(20).page()
 client.query.aggregate("Article").with_hybrid("tides", depth=100, fusion_type="rankedFusion").with_meta_count().do()
 client.query.aggregate("Article").with_bm25("tides", depth=1000).with_meta_count().do()
 client.query.aggregate("Article").with_near_vector([0.5], distance=0.3).with_meta_count().do()

@@ -4,7 +4,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.support.definitions import uid
+from tests.support.definitions import rows_in, typed, uid
 from tests.support.stand_ins import HIDDEN_CLASS, client_of
 from weaviate.exceptions import QueryTypeError, QueryValueError
 
@@ -51,6 +51,59 @@ def test_only_the_objects_of_the_page_are_read_and_equal_scores_are_ordered_by_u
     assert [n for n in (1, 2, 3, 5) if uid(n) in read] == [1, 2]
     assert "hybrid" not in read
     assert "valueText:open" in read
+
+
+def hits_with(name, *values):
+    return reply([{name: value, "_additional": {"id": uid(n), "score": "0.5"}} for n, value in enumerate(values)])
+
+
+def test_a_sorted_page_takes_the_same_two_requests_and_the_server_sorts_nothing():
+    definition = httpx.Response(200, json={"class": "Ticket", "properties": typed(n="number", price="number")})
+    client, server = client_of(hits_with("price", None, 7, 2, 7), objects(3, 1), definition=definition)
+
+    answer = tickets(client, depth=500).with_sort({"path": ["price"], "order": "desc"}).with_limit(2).do()
+
+    search, read = (request.read().decode() for request in server.requests)
+    assert rows_in(answer) == [{"n": 1}, {"n": 3}]
+    assert "{price _additional{id score}}" in search
+    assert "sort" not in search + read
+
+
+@pytest.mark.parametrize(
+    ("values", "expected"),
+    [
+        ([None, 10, 9.5], [2, 1, 0]),
+        ([None, "2024-01-01T00:00:00Z", "2024-01-01T05:00:00+06:00"], [2, 1, 0]),
+        (["B", "a", None], [2, 1, 0]),
+        ([True, False, None], [2, 1, 0]),
+        ([["B"], ["a", "b"], None], [2, 1, 0]),
+        ([None, None, None], [0, 1, 2]),
+    ],
+)
+def test_the_values_show_their_type_to_a_key_that_may_not_read_the_class(values, expected):
+    client, _ = client_of(hits_with("value", *values), objects(0, 1, 2), definition=HIDDEN_CLASS)
+
+    answer = tickets(client, depth=500).with_sort({"path": ["value"]}).do()
+
+    assert [row["n"] for row in rows_in(answer)] == expected
+
+
+def test_the_path_of_a_sort_selects_no_other_field():
+    client, server = client_of(definition=HIDDEN_CLASS)
+
+    with pytest.raises(QueryValueError, match="give the name of a property"):
+        tickets(client, depth=500).with_sort({"path": ["n secret"]}).do()
+    assert server.requests == []
+
+
+@pytest.mark.parametrize("search", ["bm25", "hybrid"])
+def test_the_refusal_of_a_sorted_search_names_the_depth(search):
+    client, server = client_of(definition=HIDDEN_CLASS)
+    query = getattr(client.query.get("Ticket", ["n"]), f"with_{search}")("printer").with_sort({"path": ["n"]})
+
+    with pytest.raises(QueryValueError, match=rf"needs a depth for with_sort, as in with_{search}\(..., depth=1000"):
+        query.do()
+    assert server.requests == []
 
 
 def test_an_object_that_is_gone_before_the_second_request_is_left_out():
@@ -111,7 +164,6 @@ def test_schema_validation_accepts_a_depth_and_still_checks_the_search():
         ("after", lambda query: query.with_after(uid(1))),
         ("groupBy", lambda query: query.with_group_by(["status"], 2, 2)),
         ("mmr", lambda query: query.with_mmr(3)),
-        ("sort", lambda query: query.with_sort({"path": ["n"], "order": "asc"})),
     ],
 )
 def test_clauses_that_do_not_fit_a_depth_raise_before_anything_is_sent(name, add):

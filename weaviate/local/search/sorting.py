@@ -9,6 +9,7 @@ from operator import attrgetter
 from typing import Any
 
 from weaviate._core.definitions import base_type_of, data_type_of, is_reference
+from weaviate._core.objects import SORT_FORMS
 from weaviate._core.tokenization import lower_case
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import excerpt, parse_uuid
@@ -25,16 +26,7 @@ METADATA: Mapping[str, Callable[[StoredObject], Any]] = {
     "_creationTimeUnix": lambda stored: stored.created,
     "_lastUpdateTimeUnix": lambda stored: stored.updated,
 }
-COMPARED: Mapping[str, Callable[[Any], Any]] = {
-    # The server ignores case:
-    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/basic_comparators.go#L76
-    "text": lower_case,
-    "date": nanoseconds,
-    # It compares these as pairs of numbers, the longitude first:
-    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/comparable_value_extractor.go#L200-L206
-    "geoCoordinates": lambda value: (value["longitude"], value["latitude"]),
-    "phoneNumber": lambda value: (value["countryCode"], value["national"]),
-}
+COMPARED: Mapping[str, Callable[[Any], Any]] = {**SORT_FORMS, "date": nanoseconds}
 
 
 def sort_keys(collection: Collection, wanted: Iterable[tuple[Sequence[str], str]]) -> list[SortKey]:
