@@ -173,6 +173,21 @@ def test_an_import_of_12_keyed_rows(link, near, first):
     assert round_trips == 4
 
 
+@pytest.mark.each_commit
+def test_an_import_takes_no_more_round_trips_after_the_pool_has_shrunk(link, near):
+    store(near, pages(range(20)))
+
+    async def store_after_a_pause(client):
+        await done(client._connection._transport.close())
+        await done(client.schema.get())
+        return await done(store(client, pages(range(20, 32))))
+
+    _, round_trips = link.round_trips(store_after_a_pause)
+
+    assert stored_pages(near) == as_stored(pages(range(32)))
+    assert round_trips == 1 + 4
+
+
 def test_an_import_of_5000_keyed_rows_that_exist(link, near):
     store(near, pages(range(SIZE)))
     rows = pages(range(SIZE), edition=2)

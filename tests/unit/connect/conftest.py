@@ -1,1 +1,1 @@
-from tests.unit.connect.transports import kind, runner, serve  # noqa: F401 - fixtures
+from tests.unit.connect.transports import kind, pause, runner, serve  # noqa: F401 - fixtures

@@ -44,47 +44,81 @@ others = pytest.mark.parametrize("other", OTHERS.values(), ids=OTHERS)
 ends = pytest.mark.parametrize("end", [reset, raw(b"")], ids=["reset", "closed"])
 
 
-@pytest.fixture
-def pause(monkeypatch):
-    """Move the clock on by some seconds."""
-    clock, pauses = time.monotonic, []
-    monkeypatch.setattr(time, "monotonic", lambda: clock() + sum(pauses))
-    return pauses.append
-
-
 def connections(server):
     return [exchange.connection for exchange in server.exchanges]
 
 
-@pytest.mark.parametrize("request_", [*READS.values(), *OTHERS.values()], ids=[*READS, *OTHERS])
-def test_no_request_takes_a_connection_that_weaviate_is_about_to_close(serve, pause, request_):
+def wait_for(together):
+    def behave(exchange):
+        together.wait()
+        return respond()(exchange)
+
+    return behave
+
+
+@others
+def test_no_write_or_paid_query_takes_a_connection_that_weaviate_is_about_to_close(serve, pause, other):
     transport, server = serve()
 
     for seconds in (0, 1, 9):
         pause(seconds)
-        transport.send(request_, SOON)
+        transport.send(other, SOON)
 
     assert connections(server) == [1, 1, 2]
 
 
-def test_the_connections_of_a_past_burst_are_closed(pause):
-    together = threading.Barrier(3, timeout=60)
+@reads
+def test_a_read_takes_a_connection_for_three_minutes(serve, pause, read):
+    transport, server = serve()
 
-    def wait_for_the_others(exchange):
-        together.wait()
+    for seconds in (0, 12, 170, 181):
+        pause(seconds)
+        transport.send(read, SOON)
+
+    assert connections(server) == [1, 1, 1, 2]
+
+
+def test_a_write_closes_an_old_connection_before_it_opens_one(serve, pause):
+    def answer_when_the_first_is_closed(exchange):
+        while server.exchanges[0].socket.fileno() != -1 and not exchange.stopped.wait(0.001):
+            pass
         return respond()(exchange)
 
+    transport, server = serve(respond(), answer_when_the_first_is_closed)
+    transport.send(SEARCH, SOON)
+    pause(12)
+
+    transport.send(OTHERS["patch"], SOON)
+
+    assert connections(server) == [1, 2]
+
+
+@pytest.mark.parametrize(("idle_seconds", "opened"), [(0, 0), (100, 1)])
+def test_after_a_timeout_only_recent_connections_are_reused(serve, pause, idle_seconds, opened):
+    """A firewall drops old connections in silence, and each retry would wait for another one."""
+    transport, server = serve(*[wait_for(threading.Barrier(3, timeout=60))] * 3, silence, respond())
+    send_together(transport, [SEARCH] * 3, SOON)
+    pause(idle_seconds)
+    with pytest.raises(WeaviateTimeoutError):
+        transport.send(SEARCH, Deadline(5, 0.02))
+
+    transport.send(SEARCH, SOON)
+
+    assert server.connections == 3 + opened
+
+
+def test_the_connections_of_a_past_burst_are_closed(pause):
     async def search_after_a_burst():
         transport = AsyncHttpTransport(ServerUrl.parse(server.url))
         await asyncio.gather(*(transport.send(SEARCH, SOON) for _ in range(3)))
         for _ in range(2):
-            pause(5)
+            pause(100)
             await transport.send(SEARCH, SOON)
         while sum(exchange.socket.fileno() != -1 for exchange in server.exchanges[:3]) > 1:
             await asyncio.sleep(0.001)
 
-    with Loopback(*[wait_for_the_others] * 3, respond()) as server:
-        asyncio.run(asyncio.wait_for(search_after_a_burst(), 60))
+    with Loopback(*[wait_for(threading.Barrier(3, timeout=60))] * 3, respond()) as server:
+        asyncio.run(asyncio.wait_for(search_after_a_burst(), 260))
 
 
 @ends
@@ -101,16 +135,10 @@ def test_a_read_leaves_a_dead_connection_for_a_new_one(serve, read, end):
 
 @ends
 def test_a_read_tries_only_one_of_several_dead_connections(serve, end):
-    together = threading.Barrier(3, timeout=60)
-
-    def wait_for_the_others(exchange):
-        together.wait()
-        return respond()(exchange)
-
     def end_if_old(exchange):
         return (end if exchange.connection <= 3 else respond(b"[1]"))(exchange)
 
-    transport, server = serve(*[wait_for_the_others] * 3, end_if_old)
+    transport, server = serve(*[wait_for(threading.Barrier(3, timeout=60))] * 3, end_if_old)
     send_together(transport, [SEARCH] * 3, SOON)
 
     assert transport.send(SEARCH, SOON).json() == [1]
