@@ -38,6 +38,7 @@ _CURRENT: ContextVar[WatchedExchange] = ContextVar("exchange")
 class WatchedExchange(Exchange):
     """An exchange that the wrapped streams report to. Send its request inside `with exchange:`."""
 
+    connects_beyond_read_timeout = True
     withholds_end = False
     """True to send all but the last slice. The server can then refuse the request, but can't carry it out."""
     is_connecting = False
@@ -61,22 +62,21 @@ class WatchedExchange(Exchange):
         if self.is_connecting and isinstance(error, UnicodeError):  # `socket` raises it for an illegal host name
             raise self.error(error) from error
 
-    def timeouts(self) -> dict[str, float | None]:
-        """Return the seconds for each wait. A short read timeout does not shorten the connect timeout."""
-        return super().timeouts() | {"connect": self.connect_timeout(self.deadline.remaining())}
-
     def content(self) -> httpx2.ByteStream | _Upload:
         """Return the body of the request as a stream."""
         content = self.request.content or b""
         return _Upload(self) if len(content) > SLICE else httpx2.ByteStream(content)
 
-    def joined(self, data: bytes) -> bytes:
-        """Return what to write now. A head waits for its small body, which saves an eighth of the time with asyncio."""
-        if self.holds_head:
+    def next_write(self, data: bytes) -> tuple[bytes, float | None]:
+        """Return what to write now, and its timeout. Of httpcore2's three writes for a small request, two are empty.
+
+        A head waits for its small body, which saves an eighth of the time with asyncio.
+        """
+        if self.holds_head or not data:
             self.holds_head, self._head = False, data
-            return b""
+            return b"", None
         data, self._head = self._head + data, b""
-        return data
+        return data, self.deadline.within(self.deadline.read)
 
     def slices(self) -> Iterator[bytes]:
         """Yield the body of a large request."""
@@ -121,8 +121,7 @@ class WatchedExchange(Exchange):
 
     def left_unread_records(self) -> bool:
         """Return True if asyncio holds TLS records that came behind the response. The next request would read them."""
-        tls = None if self._stream is None else self._stream.get_extra_info("ssl_object")
-        if tls is None:
+        if self._stream is None or (tls := self._stream.get_extra_info("ssl_object")) is None:
             return False
         try:
             tls.read(1)
@@ -194,7 +193,6 @@ def _watch(stream: Any) -> None:
         return kind.read(same, max_bytes, exchange.deadline.within(exchange.deadline.read))
 
     def write(buffer: bytes, timeout: float | None = None) -> Any:  # noqa: ARG001 - likewise
-        exchange = _CURRENT.get()
-        return kind.write(same, exchange.joined(buffer), exchange.deadline.within(exchange.deadline.read))
+        return kind.write(same, *_CURRENT.get().next_write(buffer))
 
     stream.read, stream.write = read, write
