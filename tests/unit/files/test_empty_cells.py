@@ -26,7 +26,7 @@ SOLD = datetime(2026, 5, 1, tzinfo=UTC)
 STORED = {"isbn": "a", "shelf": "top", "title": "Tides", "price": 2.5, "sold": "2026-05-01T00:00:00Z"}
 SYNC = {"uuid": "isbn", "upsert": True, "delete_missing": "all"}
 EMPTY_CELLS = [nan, np.float32(nan), Decimal("NaN"), pd.NA, pd.NaT, np.datetime64("NaT", "s")]
-WITH_NAN = ["dicts", "generator", "pandas", "polars", "parquet", *ARROW_FORMS, "dataclass", "pydantic"]
+WITH_NAN = ["dicts", "generator", "pandas", "polars", "parquet", "jsonl", *ARROW_FORMS, "dataclass", "pydantic"]
 
 
 @pytest.fixture(scope="module")
@@ -97,6 +97,12 @@ def test_nan_in_the_first_row_decides_no_type(books, container):
     books.load(container([{"isbn": "a", "title": nan}, {"isbn": "b", "title": "Eels"}]), uuid="isbn")
 
     assert books.column("title") == ["Eels", None]
+
+
+def test_an_update_from_a_json_list_tells_nan_from_null(shop):
+    update(shop, shop.file("books.json", '[{"isbn": "a", "title": null, "price": NaN, "shelf": "NaN"}]'), uuid="isbn")
+
+    assert stored(shop) == without("title") | {"shelf": "NaN"}
 
 
 @pytest.mark.parametrize("form", ["dicts", "pandas", "csv", "typed"])
