@@ -29,9 +29,8 @@ LOWERED = FOR_TEXTS | {
     "weaviate._query.workarounds.pages._FEWEST_BITS": 1,
     "weaviate._query.workarounds.sort_bounds._EXTRA_OBJECTS": 2,
     "weaviate._query.workarounds.sorts._SMALLEST_DEFAULT_LIMIT": 2,
-    "weaviate._query.workarounds.sorts.FEW": 3,
-    "weaviate._query.workarounds.sorts._LARGE_CLASS": 5,
-    "weaviate._query.workarounds.sorts._LEAST_WITH_VALUE": 0,
+    "weaviate._query.workarounds.missing_last.FEW": 3,
+    "weaviate._query.workarounds.missing_last._ROWS_TO_SKIP": 3,
     # Counts reach a limit.
     "weaviate._query.workarounds.negations.MOST_RESULTS": 20,
     "weaviate._core.server_faults.GEO_MATCHES": 10,

@@ -86,7 +86,7 @@ class Contents:
         return self._matches[known]
 
     def sort_key(self, row: Row, name: str) -> tuple[Any, ...]:
-        """A missing value comes first, and case does not count."""
+        """A missing value is the lowest, and case does not count."""
         value = meaning_of(row.get(name), self.properties.get(name, {}))
         if isinstance(value, str):
             return (escaped(value.lower()) if self.sorts_escaped else value.lower(),)
@@ -98,6 +98,8 @@ class Contents:
     def in_order(self, rows: list[Row], sort: Sort) -> list[Row]:
         for name, order in reversed(sort):
             rows = sorted(rows, key=lambda row, name=name: self.sort_key(row, name), reverse=order == "desc")
+        if sort and self.properties.get(sort[0][0], {}).get("dataType") in (["date"], ["int"], ["number"]):
+            return sorted(rows, key=lambda row: not self.sort_key(row, sort[0][0]))  # missing values come last
         return rows
 
     @cached_property

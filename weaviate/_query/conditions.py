@@ -5,7 +5,7 @@ from math import inf
 from typing import Any
 
 from weaviate._core.definitions import measured_property
-from weaviate._core.objects import RANGES, date_nanoseconds
+from weaviate._core.objects import RANGES, date_nanoseconds, stored_date
 from weaviate._core.uuids import uuid_spellings, uuid_text
 from weaviate.gql.where import METADATA
 from weaviate.search.fields import EnumName
@@ -244,6 +244,11 @@ def needs_value(where: Any, name: str) -> bool:
     if where.get("operator") == "IsNull":
         return property_of(where) == name and where.get("valueBoolean") is False
     return property_of(where) == name and str(where.get("operator")) in _NEED_A_VALUE
+
+
+def may_be_from_index(value: Any) -> bool:
+    """Return True if a value is a number or a date, which are the types that the server sorts by an index."""
+    return type(value) in {float, int} or stored_date(value) is not None
 
 
 def order_value(value: Any, data_type: str) -> float | None:

@@ -16,6 +16,7 @@ A result can break these rules:
 """
 
 from functools import partial
+from math import inf
 
 import weaviate
 from tests.server.between.events import FAILURES, EventTransport, Trial, attempt
@@ -99,7 +100,7 @@ def faults_of_values(case, rows, versions):
             yield "filter"
         if case.group and row["group"] != row[case.group]:
             yield "group"
-        sort_keys.append(-1 if value is None else value)
+        sort_keys.append((-inf if case.sort == "desc" else inf) if value is None else value)
     if case.sort and sort_keys != sorted(sort_keys, reverse=case.sort == "desc"):
         yield "order"
 

@@ -96,9 +96,10 @@ def check_queries(draw, client, model, uuids):
     one = draw.choice(stored)
     assert ints_of([query().with_where(model.rank == one.rank).first()]) == ints_of([one])
 
-    ascending = sorted((each.first for each in stored), key=lambda value: (value is not None, value))
+    ascending = sorted(each.first for each in stored if each.first is not None)
+    missing = [None] * (len(stored) - len(ascending))
     limit = draw.randint(1, OBJECTS)
-    for key, values in (model.first.asc(), ascending), (model.first.desc(), ascending[::-1]):
+    for key, values in (model.first.asc(), ascending + missing), (model.first.desc(), ascending[::-1] + missing):
         assert [each.first for each in query().with_sort(key).with_limit(limit).do()] == values[:limit]
 
 

@@ -271,4 +271,4 @@ def test_a_sort_by_an_optional_property_still_finds_the_objects_without_a_value(
     client.data_object.create({"title": "Air"}, "Parcel")
     query = client.query.get("Parcel", ["title"]).with_sort({"path": ["weightGrams"], "order": "asc"})
 
-    assert query.do()["data"]["Get"]["Parcel"] == [{"title": "Air"}, {"title": "Books"}]
+    assert query.do()["data"]["Get"]["Parcel"] == [{"title": "Books"}, {"title": "Air"}]

@@ -173,12 +173,15 @@ def sort_value(name, offer):
 
 
 def sorted_by(offers, keys):
-    """Sort as the server does: a missing value is the lowest."""
-    for name, order in reversed(keys):
+    """Sort offers. A missing value is the lowest, except that one of a first key that is a number or date is last."""
+    for place, (name, order) in reversed([*enumerate(keys)]):
         missing = [offer for offer in offers if getattr(offer, name) is None]
         others = [offer for offer in offers if offer not in missing]
         others.sort(key=partial(sort_value, name), reverse=order == "desc")
-        offers = others + missing if order == "desc" else missing + others
+        is_last = order == "desc" or (
+            place == 0 and not any(isinstance(getattr(each, name), (str, bool)) for each in others)
+        )
+        offers = others + missing if is_last else missing + others
     return offers
 
 

@@ -289,7 +289,10 @@ def pages(read):
         items += results(query.with_offset(offset))
     read.check_matches(items, read.matches)
     values = [(key in row, row.get(key)) for row in read.checked_rows(items)]
-    check("order", values, sorted(values, reverse=order == "desc"))
+    expected = sorted(values, reverse=order == "desc")
+    if key not in {"topic", "sold"}:  # a missing number or date comes last
+        expected.sort(key=lambda value: not value[0])
+    check("order", values, expected)
 
 
 def near_vector(read):

@@ -189,13 +189,8 @@ def test_a_large_integer_is_not_null_if_the_class_can_be_read(client, make_class
 
 
 @pytest.mark.since("1.37")
-@pytest.mark.parametrize(
-    ("blocks_schema", "has_null_index", "has_shard_error"),
-    [(True, False, True), (True, True, False), (False, False, False)],
-)
-def test_an_ascending_sort_causes_no_shard_error_if_the_class_can_be_read(
-    client, make_class, weaviate_url, blocks_schema, has_null_index, has_shard_error
-):
+@pytest.mark.parametrize(("blocks_schema", "has_null_index"), [(True, False), (True, True), (False, False)])
+def test_an_ascending_sort_causes_no_shard_error(client, make_class, weaviate_url, blocks_schema, has_null_index):
     """A cluster retries the error of a shard on another node for about 8 seconds."""
     name = make_class(prop("n", "int"), invertedIndexConfig={"indexNullState": has_null_index})
     fill(client, name, [{"n": 2}, {}, {"n": 1}])
@@ -204,8 +199,8 @@ def test_an_ascending_sort_causes_no_shard_error_if_the_class_can_be_read(
     with weaviate.Client(weaviate_url, transport=proxy) as reader:
         found = rows(reader.query.get(name, ["n"]).with_sort({"path": ["n"], "order": "asc"}))
 
-    assert [row["n"] for row in found] == [None, 1, 2]
-    assert proxy.has_shard_error == has_shard_error
+    assert [row["n"] for row in found] == [1, 2, None]
+    assert not proxy.has_shard_error
 
 
 @pytest.mark.since("1.24", usually=["1.24", "1.37"])

@@ -116,12 +116,19 @@ def test_a_range_or_a_pattern_with_a_sort_or_an_offset(client, name, repaired):
     assert numbers(query.with_where(ALL).with_sort(by("n")).with_offset(1).with_limit(2).do()) == [1, 2]
 
 
-def test_a_sort_with_missing_values(client, name, repaired, back_end):
+def test_a_sort_with_missing_values(client, name, check, back_end):
     query = client.query.get(name, ["n"]).with_where({"operator": "And", "operands": [ALL, ALL]})
 
-    repaired(faults.SORT_WITHOUT_VALUE, query.copy().with_sort(by("odd")).with_limit(4), right=[2, 0, 1, 3])
+    ascending = query.copy().with_sort(by("odd")).with_limit(4)
+
+    def as_written():
+        return numbers(client.rest.graphql.post(body={"query": ascending.build()}).to_dict())
+
+    if "DISABLE_GRAPHQL" not in back_end.env:  # a server that keeps these objects has `MISSING_FIRST`
+        check(faults.SORT_WITHOUT_VALUE, as_written, right=[2, 0, 1, 3])
+    assert numbers(ascending.do()) == numbers(client.query.raw(ascending.build())) == [1, 3, 2, 0]
     in_area = client.query.get(name, ["n"]).with_where(HERE).with_sort(by("odd")).with_limit(3)
-    assert numbers(in_area.do()) == [2, 1, 3]
+    assert numbers(in_area.do()) == [1, 3, 2]
     if back_end.name != "http":  # it can't know that the client will ask for the rest of the page
         assert numbers(query.with_sort(by("odd", "desc")).with_offset(1).with_limit(2).do()) == [1, 2]
 

@@ -3,6 +3,7 @@
 import logging
 import warnings
 from datetime import UTC, datetime, timedelta
+from math import inf
 
 import pytest
 
@@ -75,34 +76,9 @@ def test_sorted_pages_have_each_object_once(client, shop, name, order):
     if found[:650] != walk(query, 650, 1):  # the server has flushed the class meanwhile: see `TIES_WITHOUT_FILTER`
         found = walk(query, 650, SIZE + 1)
 
-    values = [ROWS[n].get(name, -1) for n in found]
+    values = [ROWS[n].get(name, -inf if order == "desc" else inf) for n in found]
     assert sorted(found) == [*range(SIZE)]
     assert values == sorted(values, reverse=order == "desc")
-
-
-@pytest.mark.since("1.37")
-@pytest.mark.parametrize(
-    ("name", "is_bounded"), [("price", True), ("gap", True), ("stars", False), ("rare", False), ("at", False)]
-)
-def test_without_a_null_index_a_large_class_has_the_ascending_pages_of_a_small_one(
-    client, make_class, monkeypatch, caplog, name, is_bounded
-):
-    types = {"n": "int", "price": "number", "stars": "int", "at": "date", "gap": "int", "rare": "int"}
-    offers = [row(n) | {"stars": n % 2} | ({"rare": n} if n % 2 else {}) for n in range(600)]
-    offers = [{key: value for key, value in each.items() if key in types} for each in offers]
-    shop = make_class(*map(prop, types, types.values()))
-    write(client, shop, offers[::-1])
-    query = client.query.get(shop, ["n"]).with_sort({"path": [name]})
-    expected = sorted(offers, key=lambda each: (name in each, each.get(name, 0), uuid_of(each["n"])))
-    monkeypatch.setattr("weaviate._query.workarounds.sorts.FEW", 100)
-    small = walk(query, 3, 12)
-    monkeypatch.setattr("weaviate._query.workarounds.sorts._LARGE_CLASS", len(offers))
-    caplog.set_level(logging.DEBUG, "weaviate")
-
-    assert walk(query, 3, 12) == small == [each["n"] for each in expected[:12]]
-    *_, last = (line for line in caplog.messages if line.startswith("workaround for an ascending sort"))
-    assert ("LessThan" in last) == is_bounded
-    assert list(rows_in(query.do())[0]) == ["n"]
 
 
 @pytest.mark.parametrize(
@@ -156,14 +132,14 @@ def test_an_iteration_of_a_wide_range_has_the_integers_beyond_32_bits(client, ma
 
 
 @pytest.mark.only(NEWEST)
-def test_the_server_sorts_by_its_index_if_no_value_is_missing(client, shop, caplog):
+def test_the_server_sorts_by_its_index(client, shop, caplog):
     caplog.set_level(logging.DEBUG, "weaviate")
 
     # A higher limit makes a first page, which gets `_id` as a second key in several shards.
     numbers(client.query.get(shop, ["n", "price"]).with_sort({"path": ["price"]}).with_limit(1))
 
     (sent,) = [line for line in caplog.messages if line.startswith("workaround for an ascending sort:")]
-    assert sent.count('path:["price"]') == 2  # one sort key, and IsNull
+    assert sent.count('path:["price"]') == 1
 
 
 @pytest.mark.parametrize(

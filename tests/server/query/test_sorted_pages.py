@@ -76,7 +76,7 @@ def walk(query, size, end):
 def in_order(given, keys):
     for name, order in reversed(keys):
         given = sorted(given, key=lambda row: (name in row, row.get(name, 0)), reverse=order == "desc")
-    return given
+    return sorted(given, key=lambda row: keys[0][0] not in row)
 
 
 def values(given, keys):
@@ -111,15 +111,16 @@ def test_the_last_page_continues_the_ties_of_the_others(client, make_class, kind
     assert sorted(walk(query, 20, SIZE)) == [*range(SIZE)]
 
 
-def test_a_second_key_takes_no_further_request(client, make_class, caplog):
-    query = filled(client, make_class, TENANTS)().with_sort(by(("price", "asc"), ("n", "asc"))).with_limit(5)
+def test_a_second_key_takes_a_lookup_where_the_server_would_read_all_objects(client, make_class, caplog):
+    keys = [("price", "asc"), ("n", "asc")]
+    query = filled(client, make_class, TENANTS)().with_sort(by(*keys)).with_limit(5)
     rows(query)
 
     with caplog.at_level(logging.DEBUG, "weaviate"):
         found = rows(query)
 
-    assert found == [{"n": row["n"]} for row in ROWS if "price" not in row][:5]
-    assert caplog.text.count(" ms attempt ") == 1
+    assert found == [{"n": row["n"]} for row in in_order(ROWS, keys)[:5]]
+    assert caplog.text.count(" ms attempt ") == (2 if client.get_meta()["version"] < "1.42" else 1)
 
 
 def test_a_full_descending_page_of_two_keys_reads_the_index_where_the_server_can(client, make_class, caplog):
@@ -135,11 +136,11 @@ def test_a_full_descending_page_of_two_keys_reads_the_index_where_the_server_can
     assert ("price.none" in caplog.text) == (client.get_meta()["version"] < "1.42")
 
 
-def test_the_first_object_of_two_keys_has_no_value_for_a_new_client(client, connect, make_class):
+def test_the_last_object_of_two_keys_has_no_value_for_a_new_client(client, connect, make_class):
     query_all = filled(client, make_class, TENANTS)
     reader = connect()
 
-    found = rows(query_all(reader).with_sort(by(("at", "asc"), ("n", "desc"))).with_limit(1))
+    found = rows(query_all(reader).with_sort(by(("at", "asc"), ("n", "asc"))).with_offset(SIZE - 1).with_limit(1))
 
     assert found == [{"n": max(row["n"] for row in ROWS if "at" not in row)}]
 

@@ -113,17 +113,25 @@ def test_a_paid_page_notices_more_shards_at_once(server, client, page):
     assert is_for_several_shards(server, paid)
 
 
-def test_a_text_that_has_become_a_number_counts_after_a_minute_or_for_a_paid_sort(server, client, monkeypatch):
+@pytest.mark.parametrize("is_paid", [False, True])
+def test_a_text_that_has_become_a_number_counts_after_a_minute_or_for_a_paid_sort(server, client, monkeypatch, is_paid):
     recreate(client, price="text")
     query = client.query.get("Offer", "title").with_sort({"path": ["price"], "order": "asc"})
     query.do()
 
     recreate(server.client())
+    server.client().data_object.create({"title": "Desk", "price": 5}, "Offer")
 
-    assert last_request(server, query).count(b"asc") == 1
-    assert last_request(server, query.copy().with_generate("{title}")).count(b"asc") == 2
-    monkeypatch.setattr(server_apis, "MEMORY_SECONDS", 0)
-    assert last_request(server, query).count(b"asc") == 2
+    assert not has_no_price_last(query)
+    if is_paid:
+        query.with_generate("{title}")
+    else:
+        monkeypatch.setattr(server_apis, "MEMORY_SECONDS", 0)
+    assert has_no_price_last(query)
+
+
+def has_no_price_last(query):
+    return [row["title"] for row in rows(query)] == ["Desk", "Lamp"]
 
 
 def depths(client):

@@ -19,8 +19,7 @@ WORKAROUNDS += [ExpiryByName]  # only the queries of users pass it
 FAULTS = {name: value for name, value in vars(server_faults).items() if isinstance(value, server_faults.Fault)}
 
 ONLY_IN_OWN_REQUESTS = {
-    "AscendingSort": {"OLD_VERSIONS", "UNDERSCORE_NAME"},
-    "DescendingSort": {"OLD_VERSIONS", "UNDERSCORE_NAME"},
+    "AscendingSort": {"OLD_VERSIONS"},
     "LargeInts": {"OLD_VERSIONS"},
     "RangePage": {"FAR_DATE", "OLD_VERSIONS"},
     "TiesOfShards": {"SORT_WITHOUT_VALUE"},
@@ -109,18 +108,17 @@ GROUPS = (
         ("BOOST_PROPERTY", "search", BOOST, b"stars"),
         ("HYBRID_GROUPS", "graphql", GROUPS, b"topic"),
         ("GROUP_HITS", "graphql", GROUPS, b"stars"),
-        ("UNDERSCORE_NAME", "graphql", '(sort: {path: ["_rank"], order: asc}) { _rank }', b"asc"),
     ],
 )
 @pytest.mark.parametrize(("fixed", "is_added"), [((1, 39), False), ((1, 99), True)])
 def test_nothing_is_added_to_a_request_for_a_fixed_bug(monkeypatch, name, api, query, added, fixed, is_added):
     server = DisguisedLocalMode()
     client = server.client(query_api=api, raise_graphql_errors=True)
-    properties = typed(title="text", topic="text", stars="int", _rank="int")
+    properties = typed(title="text", topic="text", stars="int")
     client.schema.create_class(
         {"class": "Note", "properties": properties, "invertedIndexConfig": {"indexNullState": True}}
     )
-    client.data_object.create({"title": "sea", "topic": "tides", "stars": 3, "_rank": 1}, "Note", vector=[1, 0])
+    client.data_object.create({"title": "sea", "topic": "tides", "stars": 3}, "Note", vector=[1, 0])
     monkeypatch.setattr(server_faults, name, replace(getattr(server_faults, name), fixed=(fixed,)))
 
     client.query.raw(f"{{ Get {{ Note{query} }} }}")

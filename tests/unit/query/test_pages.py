@@ -213,18 +213,6 @@ def test_a_slow_range_is_logged_once_and_then_never_sampled(server, client, monk
     assert 'See "Slow queries"' in line
 
 
-@pytest.mark.parametrize(("where", "is_advised"), [(None, True), (EVEN, False)])
-def test_a_slow_sort_without_a_filter_is_advised_to_use_a_range(server, client, caplog, where, is_advised):
-    server.answers["Aggregate"] = answer(200, {"data": {"Aggregate": {"Offer": [{"meta": {"count": 50_000}}]}}})
-    server.answers["offset:9999"] = answer(200, {"data": {"Get": {"Offer": [{"_additional": {"id": uid(1)}}]}}})
-    query = client.query.get("Offer", "n").with_sort({"path": ["n"]}).with_limit(3)
-
-    (query.with_where(where) if where else query).do()
-
-    (line,) = caplog.messages
-    assert ("GreaterThanEqual on n as the only filter" in line) == is_advised
-
-
 def test_an_ascending_sort_of_a_range_is_sent_as_it_is(server, client):
     query = client.query.get("Offer", "n _additional { id }").with_where(FROM_TEN).with_sort({"path": ["n"]})
     query.with_limit(3).do()
@@ -234,14 +222,18 @@ def test_an_ascending_sort_of_a_range_is_sent_as_it_is(server, client):
 
 @pytest.mark.parametrize(("operator", "counts"), [("Equal", 0), ("NotEqual", 1)])
 def test_only_a_negated_filter_is_counted_for_the_log(server, client, caplog, operator, counts):
-    query = client.query.get("Offer", "n").with_where(EVEN | {"operator": operator}).with_sort({"path": ["n"]})
+    query = (
+        client.query.get("Offer", "n")
+        .with_where(EVEN | {"operator": operator})
+        .with_sort({"path": ["n"], "order": "desc"})
+    )
 
     assert counts_in(sent_for(server, query.do)) == counts
     assert caplog.messages == []
 
 
 def test_the_look_up_for_the_log_is_one_request_if_it_finds_nothing(server):
-    query = server.client().query.get("Offer", "n").with_where(EVEN).with_sort({"path": ["n"]})
+    query = server.client().query.get("Offer", "n").with_where(EVEN).with_sort({"path": ["n"], "order": "desc"})
     server.requests.clear()
 
     query.do()
