@@ -88,8 +88,9 @@ def check_pages_and_searches(query, matches):
 
 def check_sorts(query, matches):
     longest = sorted((post.words for post in matches), reverse=True)
-    oldest = sorted((post.due for post in matches), key=lambda due: (due is not None, due))
-    newest = oldest[::-1]
+    dates = sorted(post.due for post in matches if post.due is not None)
+    missing = [None] * (len(matches) - len(dates))
+    oldest, newest = dates + missing, dates[::-1] + missing
     page = query.copy().with_offset(0).with_limit(20)
 
     assert [post.words for post in page.copy().with_sort(Post.words.desc()).do()] == longest[:20]

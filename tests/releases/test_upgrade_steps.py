@@ -360,3 +360,18 @@ def test_a_new_class_can_have_integers_and_no_property_for_its_key(client, tmp_p
         assert client.data_object.get_by_id("0a000000-0000-0000-0000-00000000000a", class_name=name)["properties"] == {
             "pages": 90
         }
+
+
+def test_a_query_of_their_own_lists_the_objects_without_a_value_first(weaviate_local):
+    weaviate_local.schema.create_class(POST | {"invertedIndexConfig": {"indexNullState": True}})
+    weaviate_local.batch.import_objects([*POSTS[:2], {"title": "Draft"}], "Post")
+    posts = weaviate_local.query.get("Post", ["title"]).with_sort({"path": ["likes"], "order": "asc"})
+
+    def titles(query):
+        return [row["title"] for row in query.do()["data"]["Get"]["Post"]]
+
+    def having(*, is_null):
+        return posts.copy().with_where({"path": ["likes"], "operator": "IsNull", "valueBoolean": is_null})
+
+    assert titles(having(is_null=True)) + titles(having(is_null=False)) == ["Draft", "Sea", "The open sea"]
+    assert titles(posts) == ["Sea", "The open sea", "Draft"]

@@ -238,7 +238,8 @@ def test_the_look_up_for_the_log_is_one_request_if_it_finds_nothing(server):
 
     query.do()
 
-    assert [request.target.rpartition("/")[2] for request in server.requests] == ["Offer", "Search", "Search"]
+    # The page, the lookup, and the objects without a value.
+    assert [request.target.rpartition("/")[2] for request in server.requests] == ["Offer", "Search", "Search", "Search"]
 
 
 def test_a_failed_sample_does_not_stop_the_workaround_for_a_sorted_range(server, client):
