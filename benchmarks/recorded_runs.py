@@ -166,22 +166,6 @@ def with_times(page: str, run: dict[str, Any], name: str) -> str:
     return re.sub(rf"(<!-- times: {name} -->\n\n.*\n.*\n)(?:\|.*\n)*", lambda match: match[1] + rows, page)
 
 
-def with_summary(readme: str, run: dict[str, Any]) -> str:
-    """Return the README with the figure of the slowest sort, from the recorded run of sorts."""
-    ratio = _wall_ratios(run, "sorted pages")["300,000 objects, cheapest first"]
-    start = "sort of 300,000 objects, takes "
-    readme, found = re.subn(rf"(?<={re.escape(start)})\d+", f"{ratio:.0f}", readme)
-    if found != 1:
-        raise ValueError(f"the README must have one figure after {start!r}, but has {found}: adapt `with_summary`")
-    return readme
-
-
-def _wall_ratios(run: dict[str, Any], title: str) -> dict[str, float]:
-    """Return our wall time divided by that of version 4 for each work, from the tables whose title contains `title`."""
-    rows = (row for table in run["tables"] if title in table["title"] for row in table["rows"])
-    return {work: float(ratio) for work, client, _, ratio, *_ in rows if client == "ours"}
-
-
 def _distance(table: dict[str, Any]) -> str:
     """Return the part of a table's title that tells the round trip, such as ", 200 ms away", or ""."""
     return "".join(re.findall(r", \d+ ms away", table["title"]))
@@ -201,8 +185,6 @@ def main() -> None:
         for name in runs.keys() & {"distant", "hybrid", "sorts"}:
             page = with_times(page, runs[name], name)
         path.write_text(page, "utf-8")
-    readme = ROOT / "README.md"
-    readme.write_text(with_summary(readme.read_text("utf-8"), runs["sorts"]), "utf-8")
     for name in ("server", "distant"):
         draw(runs[name], ROOT / "docs" / "images" / f"benchmark-{name}.svg")
 

@@ -101,25 +101,6 @@ def test_the_ratios_of_pages_are_those_of_the_recorded_run():
     assert recorded_runs.with_pages(page.replace("| a sorted page |", "| outdated |"), run) == page
 
 
-def run_of_sorts():
-    return json.loads((recorded_runs.ROOT / "benchmarks/results/sorts.json").read_text())
-
-
-def test_the_figure_of_the_readme_is_that_of_the_recorded_run():
-    readme = (recorded_runs.ROOT / "README.md").read_text("utf-8")
-    outdated, figures = re.subn(r"(\d+ to )?\d+(?=%| times as long)", "7", readme)
-
-    assert figures == 1
-    assert recorded_runs.with_summary(outdated, run_of_sorts()) == readme
-
-
-def test_a_readme_that_lacks_its_sentence_on_speed_is_refused():
-    readme = (recorded_runs.ROOT / "README.md").read_text("utf-8")
-
-    with pytest.raises(ValueError, match="one figure after 'sort of 300,000 objects, takes ', but has 0"):
-        recorded_runs.with_summary(readme.replace("objects, takes", "objects, needs"), run_of_sorts())
-
-
 def test_a_wrong_answer_of_version_4_at_any_distance_is_marked():
     def table(answer):
         return {
