@@ -32,7 +32,7 @@ def finish(coroutine):
 
 
 @contextmanager
-def _clients_with(clock):
+def clients_with(clock):
     """Give this clock to all new clients. Yield the patch, which is undone at the end."""
     with pytest.MonkeyPatch.context() as patch:
         for connection in Connection, BaseConnection:
@@ -47,7 +47,7 @@ class SimulatedTasks:
         self.now = START
 
     def run(self, program):
-        with _clients_with(lambda: self.now), asyncio.Runner(loop_factory=lambda: _Loop(self)) as runner:
+        with clients_with(lambda: self.now), asyncio.Runner(loop_factory=lambda: _Loop(self)) as runner:
             return runner.run(program)
 
     def start(self, program):
@@ -118,7 +118,7 @@ class SimulatedThreads:
 
     def run(self, program):
         self._simulated.add(threading.get_ident())
-        with _clients_with(lambda: self.now) as patch:
+        with clients_with(lambda: self.now) as patch:
             patch.setitem(Connection.__init__.__kwdefaults__, "sleep", self._wait)
             patch.setattr(queue, "SimpleQueue", queue.Queue)  # which waits on a condition
             self._replace(patch, threading.Condition, "wait", self._wait_for_condition)

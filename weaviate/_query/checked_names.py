@@ -8,7 +8,7 @@ from weaviate._query.class_request import ALL_KINDS, ClassRequest
 from weaviate._query.conditions import conditions, is_name, listed, required_filters
 from weaviate._query.look_ups import LookUps
 from weaviate._query.staged_query import StageFlow
-from weaviate._query.workaround import Workaround, WorkaroundFlow, refusal, rows_of
+from weaviate._query.workaround import REFERENCE_PATH, Workaround, WorkaroundFlow, refusal, rows_of
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.validation import no_property
 from weaviate.gql.where import METADATA
@@ -32,6 +32,7 @@ class ClassInPath(Workaround):
     name = "the class in a path"
     faults = (server_faults.CLASS_IN_PATH,)
     kinds = ALL_KINDS
+    triggers = frozenset({REFERENCE_PATH})
 
     def applies(self, request: ClassRequest) -> bool:
         return bool(through_references(request.where))
