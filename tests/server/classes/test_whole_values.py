@@ -163,20 +163,49 @@ def test_a_typed_pattern_is_refused_in_a_write_that_it_would_widen(client, fille
     assert client.query.get(model).count() == 2
 
 
-@pytest.mark.same_on_all_versions
-def test_other_texts_have_no_part_in_the_scores_of_a_hybrid_search(client, make_class):
+@pytest.fixture
+def tickets(client, make_class):
+    """Six active tickets, whose keywords and vectors disagree, and one that is not active and matches worst.
+
+    With that one among the candidates, the keyword scores of the others are closer, so they get another order.
+    """
     properties = [prop("n", "int"), prop("state", "text"), prop("body", "text")]
     name = make_class(*properties)
-    model = typed({"class": name, "properties": properties})
-    rows = [{"n": n, "state": "Active", "body": "sea" + " pad" * n} for n in range(6)]
-    rows.append({"n": 6, "state": "Not active", "body": "sea" + " pad" * 50})
-    client.batch.import_objects(rows, name, vector=[[1, row["n"] ** 2 / 10] for row in rows])
+    rows = [{"n": n, "state": "Active", "body": "sea" + " pad" * n, "vector": [1, (5 - n) / 5]} for n in range(6)]
+    rows.append({"n": 6, "state": "Not active", "body": "sea" + " pad" * 200, "vector": [1, 1]})
+    client.batch.import_objects(rows, name)
+    return typed({"class": name, "properties": properties})
 
-    def scores(where):
-        query = client.query.get(model).with_where(where).with_hybrid("sea", vector=[1, 0]).with_limit(3)
-        return [hit.additional.score for hit in query.with_additional(model.additional.score).do()]
 
-    assert scores(model.state == "Active") == pytest.approx(scores(model.n < 6))
+def in_pages(query, size):
+    return [hit.n for offset in range(0, 8, size) for hit in query.copy().with_limit(size).with_offset(offset).do()]
+
+
+@pytest.mark.same_on_all_versions
+@pytest.mark.parametrize("size", [1, 2, 4])
+@pytest.mark.parametrize("depth", [None, 7], ids=["no depth", "a depth"])
+def test_the_pages_of_a_hybrid_search_have_each_equal_text_once(client, tickets, depth, size):
+    query = client.query.get(tickets).with_hybrid("sea", alpha=0.3, vector=[1, 0], depth=depth)
+    among_others = in_pages(query.copy().with_where(tickets.n >= 0), 8)[:6]
+    assert among_others != in_pages(query.copy().with_where(tickets.n < 6), 8)
+
+    assert sorted(in_pages(query.with_where(tickets.state == "Active"), size)) == [*range(6)]
+
+
+@pytest.mark.same_on_all_versions
+@pytest.mark.parametrize("depth", [3, 7], ids=["only equal texts", "another text"])
+def test_the_total_and_the_metrics_of_a_hybrid_search_cover_its_pages(client, tickets, depth):
+    where, total = tickets.state == "Active", tickets.n.agg.sum
+    query = client.query.get(tickets).with_where(where).with_hybrid("sea", alpha=0.3, vector=[1, 0], depth=depth)
+    aggregate = client.query.aggregate(tickets).with_where(where).with_fields(total)
+    shown = in_pages(query, 2)
+
+    pages = [query.copy().with_limit(2).with_offset(offset).page(total) for offset in (0, 2, 4)]
+
+    assert len(shown) == min(depth, 6)
+    assert [hit.n for page in pages for hit in page.hits] == shown
+    assert {(page.total, page[total]) for page in pages} == {(len(shown), sum(shown))}
+    assert aggregate.with_hybrid("sea", alpha=0.3, vector=[1, 0], depth=depth).do()[0][total] == sum(shown)
 
 
 @pytest.mark.stress

@@ -72,8 +72,7 @@ PAGES = {
     TWO_PATHS: (1, 1, 1, lambda page: page),
     "bm25": (1, 1, 1, lambda page: page.with_where(CHAIRS).with_bm25("red")),
     "hybrid": (1, 1, 1, lambda page: page.with_where(CHEAP).with_hybrid("red", vector=VECTOR)),
-    # Other texts with the same words would change the scores, so the client first asks whether there are any.
-    "hybrid, Equal on words": (2, 2, 2, lambda page: page.with_where(CHAIRS).with_hybrid("red", vector=VECTOR)),
+    "hybrid, Equal on words": (1, 1, 1, lambda page: page.with_where(CHAIRS).with_hybrid("red", vector=VECTOR)),
     "vector": (1, 1, 1, lambda page: page.with_where(CHEAP).with_near_vector(VECTOR)),
     "groups": (1, 1, 1, lambda page: page.with_near_vector(VECTOR).with_group_by([Item.category], 2, 3)),
 }
