@@ -35,7 +35,7 @@ from weaviate._query.exact_texts import ExactFilter, Simplified, TextCondition, 
 from weaviate._query.look_ups import FEW, UUID, LookUps, uuids_of
 from weaviate._query.match_finder import TextReader
 from weaviate._query.staged_query import StageFlow
-from weaviate._query.word_filters import WordFilter
+from weaviate._query.word_filters import StopWords, WordFilter
 from weaviate.search.thresholds import MOST_RESULTS
 from weaviate.types import JsonObject
 
@@ -133,7 +133,7 @@ def narrowed_by_stored(server: LookUps, words: WordFilter, scope: Simplified) ->
     """Return the filter with what an aggregate shows about the texts of its candidates within `scope`."""
     text = words.text
     is_single = not text.is_list and len(text.path) == 1
-    if not _has_own_words(text) or (not is_single and words.candidates is True):
+    if isinstance(text, StopWords) or not _has_own_words(text) or (not is_single and words.candidates is True):
         return words
     if len(text.path) > 1:  # an aggregate can't follow a cross-reference, so it asks about all possible targets
         server = server.of_class(text.path[-2], server.tenant if has_tenants(text.owner) else None)

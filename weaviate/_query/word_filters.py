@@ -1,17 +1,59 @@
 """`WordFilter`, which rewrites a typed condition on a split text in terms that the server has: words and uuids."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from functools import cached_property
+from typing import Any
 
+from weaviate._core.definitions import has_filterable_index
 from weaviate._core.objects import RANGES
 from weaviate._core.server_faults import Release
-from weaviate._core.tokenization import Words
-from weaviate._query.conditions import FIRST_WITH_NOT, by_uuids, combined, condition, listed, negation
-from weaviate._query.exact_texts import Simplified, TextCondition, joined
+from weaviate._core.tokenization import Analyzer, Words
+from weaviate._query.conditions import FIRST_WITH_NOT, by_uuids, combined, condition, conditions, listed, negation
+from weaviate._query.exact_texts import FIRST_WITH_STOPWORDS_IN_LIKE, Simplified, TextCondition, first_text, joined
 from weaviate._query.look_ups import FEW
 from weaviate.search.fields import EnumName
 from weaviate.types import JsonObject
+
+
+class StopWords(TextCondition):
+    """A `has_words` that the server would reject, because its text has only stop words, or no word at all."""
+
+    @cached_property
+    def words(self) -> frozenset[str]:
+        """The words that a match must have."""
+        return self._words_in(self.values)
+
+    def is_decided_by_server(self, release: Release) -> bool:
+        """Return True if `with_words` finds only the matches, and False if the client must compare their words."""
+        has_word_index = self.definition["tokenization"] == "word" and has_filterable_index(self.definition)
+        return not self.words or (has_word_index and release >= FIRST_WITH_STOPWORDS_IN_LIKE)
+
+    def matches(self, row: JsonObject) -> bool:
+        return any(self.words <= self._words_in(listed(each.get(self.path[-1]))) for each in self.targets(row))
+
+    def with_words(self, texts: Collection[str], release: Release, **_options: bool) -> Simplified:
+        words = sorted(self._words_in(texts))
+        return super().with_words(words, release, needs_all=True) if words else False
+
+    def _words_in(self, texts: Iterable[str]) -> frozenset[str]:
+        tokens = Analyzer.of(self.definition).tokens
+        return frozenset(word for text in texts for word in tokens(text) if word)
+
+
+def word_clauses(where: Any) -> list[JsonObject]:
+    """Return the typed conditions that ask for all of some words: `has_words`, and a text's `contains_all`."""
+    clauses = (each for each in conditions(where) if isinstance(first_text(each), Words))
+    return [each for each in clauses if each["operator"] in {"ContainsAll", "Equal"}]
+
+
+def only_stop_words(clause: JsonObject, owner: JsonObject, release: Release) -> StopWords | None:
+    """Return one of the `word_clauses` as `StopWords`, or None if the server compares a word of it.
+
+    `owner` is the class that has the property. If it is {}, the default tokenization and stop words are assumed.
+    """
+    text = StopWords(clause, owner, frozenset(listed(clause["valueText"])))
+    return text if text.wordless(release) == text.values else None
 
 
 @dataclass(frozen=True)

@@ -368,7 +368,9 @@ class Deletion:
         A provisional filter may wrongly match an object that is written later, so the caller must list the matches
         first, and delete them by uuid. `among` restricts the filter to the objects with these uuids.
         """
+        from weaviate._query.conditions import no_object
         from weaviate._query.stages import QueryApi
+        from weaviate._query.word_filters import word_clauses
         from weaviate._scan.dry_runs import class_on_node
         from weaviate.gql.where import rest_where
 
@@ -381,7 +383,9 @@ class Deletion:
                 self.class_name, self.tenant, where, among, text_check=self.text_check, may_list=self.may_list
             )
         except QueryValueError:
-            yield from self._request(dry_run=True)  # raises the usual error for an unknown class or a wrong filter
+            # This raises the usual error for an unknown class or a wrong filter. The server would reject stop words.
+            probe = replace(self, where=rest_where(no_object())) if word_clauses(where) else self
+            yield from probe._request(dry_run=True)
             raise
         deletion = self if right.where is where else replace(self, where=rest_where(right.where))
         if right.warning:

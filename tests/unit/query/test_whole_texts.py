@@ -101,6 +101,29 @@ def test_equality_on_words_reads_the_class_once_and_then_checks_its_own_rows(que
 
 
 @each_api
+@pytest.mark.parametrize("depth", [None, 2])
+def test_a_hybrid_search_whose_rows_have_the_text_takes_the_requests_of_one_by_a_number(query_api, depth):
+    def requests(where):
+        server = Jobs(["Done", "Done", "Not yet done"])
+        query = server.client(query_api=query_api).query.get(Job).with_where(where).with_limit(2)
+        query.with_hybrid("done", alpha=0, depth=depth).do()
+        return server.requests_of(query.do)
+
+    assert requests(Job.state == "Done") == requests(Job.n < 2)
+
+
+@each_api
+def test_has_words_reads_the_class_only_for_a_text_that_may_have_only_stop_words(query_api):
+    def requests(where):
+        server = Jobs(["The end", "Done"])
+        query = server.client(query_api=query_api).query.get(Job, [Job.state]).with_where(where).with_limit(5)
+        return [server.requests_of(query.do) for _ in range(2)]
+
+    assert requests(Job.state.has_words("the end")) == requests(Job.n == 0) == [1, 1]
+    assert requests(Job.state.has_words("the")) == [2, 1]
+
+
+@each_api
 def test_a_small_delete_by_equality_on_words_takes_one_query_more_than_one_by_a_field(query_api):
     def requests(where):
         server = Jobs(["Done", "Open"])
