@@ -90,7 +90,7 @@ def _ranking_key(key: JsonObject, name: str, definition: JsonObject) -> RankingK
     return RankingKey(name, data_type, is_descending(key))
 
 
-def _compared(value: Any, data_type: str) -> Sequence[Any]:
+def _compared(value: Any, data_type: str) -> list[Any]:
     """Return what the server compares of a value. Lists are compared item by item, and no value is the lowest."""
     if value is None:
         return [""] if data_type == "text" else []
