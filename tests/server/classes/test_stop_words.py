@@ -54,6 +54,8 @@ def matches(client, model, where):
     return found
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @each_index
 @pytest.mark.parametrize(("text", "expected"), [("the", [0, 2]), ("For a", [2, 3]), ("it!", [5]), ("into", [])])
 def test_only_stop_words_find_the_texts_that_have_all_of_them(client, filled, index, text, expected):
@@ -62,6 +64,8 @@ def test_only_stop_words_find_the_texts_that_have_all_of_them(client, filled, in
     assert matches(client, model, model.title.has_words(text)) == expected
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @each_index
 def test_stop_words_combine_with_other_conditions(client, filled, index):
     model = filled(**index)

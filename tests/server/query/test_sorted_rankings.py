@@ -105,6 +105,8 @@ def test_a_sorted_page_has_the_scores_the_total_and_the_facets_of_the_ranking(cl
     assert page[kinds] == Counter(hit.kind for hit in ranked)[1]
 
 
+@pytest.mark.stress
+@pytest.mark.each_commit
 @pytest.mark.parametrize("order", ["asc", "desc"])
 def test_other_data_types_and_metadata_are_sorted_as_in_a_list(client, make_class, order):
     values = {
