@@ -111,7 +111,6 @@ NOTE = {
     "invertedIndexConfig": {"indexNullState": True, "indexPropertyLength": True, "indexTimestamps": True},
     "properties": [
         *typed(title="text", day="text", stars="int", added="date", place="geoCoordinates", parent="Note"),
-        prop("hidden", "int", indexFilterable=False),
         prop("label", "text", tokenization="field"),
     ],
 }
@@ -157,8 +156,8 @@ FILTERS = [
     where("title", "Like", valueText="se*"),
     where("parent.Person.stars", "Equal", valueInt=3),
     where("place", "WithinGeoRange", valueGeoRange={"geoCoordinates": PLACE, "distance": {"max": 1000}}),
-    *({"operator": each, "operands": [THREE_STARS, where("hidden", "Equal", valueInt=1)]} for each in ["And", "Or"]),
     *({"operator": "Not", "operands": [each]} for each in NEGATED),
+    *({"operator": each, "operands": [{"operator": each, "operands": NEGATED[2:4]}]} for each in ["And", "Or"]),
 ]
 NEAR = "nearVector: {vector: [1, 2]}"
 WITHIN = ["nearVector: {vector: [1, 2], distance: 0.5}", "nearVector: {vector: [1, 2], certainty: 0.5}"]
@@ -218,7 +217,14 @@ def calls_of(client):
 @pytest.mark.stress
 @pytest.mark.parametrize(
     ("version", "shape"),
-    [("1.30.23", "three shards"), ("1.37.14", "expiry"), ("1.39.0", "one shard"), ("1.41.3", "three shards")],
+    [
+        ("1.24.26", "one shard"),
+        ("1.30.23", "three shards"),
+        ("1.37.14", "expiry"),
+        ("1.39.0", "one shard"),
+        ("1.41.3", "three shards"),
+        ("1.42.0", "one shard"),
+    ],
 )
 def test_a_call_with_one_trigger_skips_no_workaround_that_applies(version, shape):
     def run():
