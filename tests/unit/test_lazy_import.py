@@ -94,6 +94,23 @@ def test_a_client_over_http_loads_its_engine_alone():
 
 
 @pytest.mark.tools
+def test_a_first_search_loads_no_module_for_rare_values_and_errors():
+    from tests.support.loopback import Loopback, respond
+
+    with Loopback(respond(b'{"version":"1.30.0","data":{"Get":{"Article":[]}}}')) as server:
+        program = f"""
+            import sys, weaviate
+            client = weaviate.Client({server.url!r}, weaviate.AuthApiKey("k"))
+            client.query.get("Article", ["title"]).with_near_vector({{"vector": [0.5, 1.5]}}).with_limit(10).do()
+            print(*sys.modules)
+        """
+        modules = run_python("-c", textwrap.dedent(program), check=True).stdout.split()
+
+    assert "weaviate._query.stages" in modules
+    assert {"decimal", "difflib", "fractions", "pickle"}.intersection(modules) == set()
+
+
+@pytest.mark.tools
 def test_a_batch_in_local_mode_does_not_load_graphql():
     assert "graphql" not in loaded("import weaviate; weaviate.Client(':memory:').batch.import_objects([{'n': 1}], 'A')")
 

@@ -5,7 +5,6 @@ import struct
 import sys
 from array import array
 from collections.abc import Callable, Iterator, Sequence
-from decimal import Decimal
 from functools import cache, lru_cache
 from itertools import accumulate, pairwise
 from typing import Any
@@ -79,6 +78,8 @@ def json_number(value: float) -> float:
         return value
     if -(2.0**53) < value < 2.0**53:
         return int(value)
+    from decimal import Decimal
+
     whole = int(Decimal(repr(value)))  # JSON has the shortest digits that stand for the number, then zeros
     return whole if -(2**63) <= whole < 2**64 else value
 
