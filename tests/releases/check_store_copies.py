@@ -5,6 +5,7 @@ test_stores.py runs this file with the frameworks, and with the release's module
 """
 
 import re
+import time
 from pathlib import Path
 
 import haystack_store
@@ -13,7 +14,7 @@ import pytest
 from haystack import Document, Pipeline
 from haystack.core.errors import DeserializationError
 from langchain_core.embeddings import DeterministicFakeEmbedding
-from shared import IDS, METADATA, TEXTS
+from shared import IDS, METADATA, TEXTS, recorded_requests
 
 from weaviate.frameworks import haystack, langchain
 
@@ -42,7 +43,10 @@ def in_both_directions(copy, package):
 
 
 def stored(client, class_name):
+    """Return a class and its objects, without the marks that format 2 adds."""
     objects = client.data_object.get(class_name=class_name, with_vector=True)["objects"]
+    for properties in (each["properties"] for each in objects):
+        properties["metadata_keys"] = [name for name in properties.get("metadata_keys", ()) if ":" not in name]
     return client.schema.get(class_name), [(each["id"], each["properties"], each["vector"]) for each in objects]
 
 
@@ -84,6 +88,39 @@ def test_both_versions_create_the_same_class_and_objects(client, class_name):
     langchain.TypedVectorStore(client, class_name, EMBEDDING).add_texts(TEXTS, METADATA, ids=IDS)
 
     assert stored(client, class_name) == of_the_copy
+
+
+@pytest.mark.parametrize("seconds", [0, 61], ids=["at once", "after a minute"])
+def test_a_running_store_finds_the_misfits_that_an_older_release_writes(client, class_name, monkeypatch, seconds):
+    store = langchain.TypedVectorStore(client, class_name, EMBEDDING)
+    store.add_texts(["eels"], [{"page": 1, "sent": "2024-01-02"}], ids=["a"])
+    assert store.similarity_search("x", filter={"page": "iv"}) == []
+    older = langchain_store.TypedVectorStore(client, class_name, EMBEDDING)
+    older.add_texts(["tides", "salt"], [{"page": "iv", "sent": "2025-03"}, {"page": 2}], ids=["b", "c"])
+    clock = time.monotonic
+    monkeypatch.setattr(time, "monotonic", lambda: clock() + seconds)
+
+    for filter in ({"page": "iv"}, {"sent": {"GreaterThan": "2025-01-01"}}):
+        assert [each.id for each in store.similarity_search("x", filter=filter)] == ["b"]
+    store.delete(filter={"page": "iv"})
+    assert [each.id for each in store.get_by_ids(["a", "b", "c"])] == ["a", "c"]
+
+
+def test_after_a_minute_the_documents_of_an_older_release_cost_no_further_searches(client, class_name, monkeypatch):
+    store = langchain.TypedVectorStore(client, class_name, EMBEDDING)
+    store.add_texts(["eels"], [{"page": 0}], ids=["a"])
+    store.similarity_search("x", filter={"page": 0})
+    texts = [str(page) for page in range(1, 100)]
+    older = langchain_store.TypedVectorStore(client, class_name, EMBEDDING)
+    older.add_texts(texts, [{"page": int(text)} for text in texts])
+    clock = time.monotonic
+    monkeypatch.setattr(time, "monotonic", lambda: clock() + 61)
+    store.similarity_search("x", filter={"page": -1})
+
+    with recorded_requests() as requests:
+        found = store.similarity_search("x", filter={"page": 7})
+
+    assert ([each.page_content for each in found], len(requests)) == (["7"], 1)
 
 
 # The upgrade notes

@@ -1,4 +1,4 @@
-"""The stores for frameworks keep their names, and the stored form of the copies that users made of a release."""
+"""The stores for frameworks keep their names, and open each stored format, also that of the copies of a release."""
 
 import shutil
 
@@ -18,7 +18,12 @@ def test_its_copies_and_the_package_open_the_same_classes(request, settings, rel
     copies = shutil.copytree(release / "stores", tmp_path / "stores")
     url = framework_stores.url_of(request, settings)
 
-    assert framework_stores.run_checks(HERE / "check_store_copies.py", tmp_path, url, copies) == "9 passed"
+    assert framework_stores.run_checks(HERE / "check_store_copies.py", tmp_path, url, copies) == "12 passed"
+
+
+@pytest.mark.each_commit
+def test_a_class_of_each_format_opens_whole(tmp_path):
+    assert framework_stores.run_checks(HERE / "check_store_formats.py", tmp_path, ":memory:", HERE) == "5 passed"
 
 
 @pytest.mark.each_commit

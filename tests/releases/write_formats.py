@@ -96,6 +96,10 @@ BOOKS = f"""
 import runpy
 books = runpy.run_path({str(HERE / "stored_books.py")!r})
 """
+STORE = f"""
+import runpy
+runpy.run_path({str(HERE / "stored_documents.py")!r})["write_store"]()
+"""
 
 SAMPLES = {
     "local-1.tar.xz": ("0.2.0", BOOKS + 'books["write_local_file"]()'),
@@ -106,6 +110,7 @@ SAMPLES = {
     "position-1": ("0.24.0", BOOKS + 'books["write_position"]()'),
     "position-2": ("0.25.0", BOOKS + 'books["write_position"]()'),
     "embedded-key-1": ("0.25.0", EMBEDDED_KEY),
+    "stores-1.tar.xz": ("0.25.0", STORE),
     "checkpoints/0.3.0.tar.xz": ("0.3.0", interrupted(1)),
     "checkpoints/0.4.0.tar.xz": ("0.4.0", interrupted(3)),
     "checkpoints/0.6.0-vector.tar.xz": ("0.6.0", RENAMED_VECTOR),

@@ -12,9 +12,10 @@ from langchain_core.embeddings import DeterministicFakeEmbedding
 from llama_index.core.schema import TextNode
 from llama_index.core.vector_stores.types import VectorStoreQuery
 from llama_index.core.vector_stores.utils import node_to_metadata_dict
+from shared import recorded_requests
 
 import weaviate
-from weaviate.frameworks import haystack, langchain, llama_index
+from weaviate.frameworks import _bounds, haystack, langchain, llama_index
 
 EMBEDDING = DeterministicFakeEmbedding(size=4)
 EAST = [1.0, 0.0, 0.0, 0.0]
@@ -37,6 +38,43 @@ def test_haystack_sees_the_blank_values_that_llama_index_wrote(place, class_name
 
     assert [each.id for each in store.filter_documents()] == ["blank"]
     store.close()
+
+
+# Costs
+
+
+@pytest.mark.parametrize("filter", [{"source": "a.pdf"}, {"page": 1}], ids=["text", "number"])
+def test_a_delete_reads_the_class_once(client, class_name, filter):
+    store = langchain.TypedVectorStore(client, class_name, EMBEDDING)
+    store.add_texts(["eels", "salt"], [{"source": "a.pdf", "page": 1}, {"source": "b.pdf", "page": 2}], ids=["a", "b"])
+
+    with recorded_requests() as requests:
+        store.delete(filter=filter)
+
+    assert [each.id for each in store.get_by_ids(["a", "b"])] == ["b"]
+    assert requests.count(("GET", f"/v1/schema/{class_name}")) == 1, requests
+
+
+@pytest.mark.parametrize(
+    ("filter", "operator"),
+    [({"source": "a.pdf"}, "ContainsAny"), ({"page": {"LessThan": 2}}, "LessThan"), ({"page": 1}, "ContainsAny")],
+)
+def test_a_filter_asks_the_index_of_its_key_only_for_its_values(client, class_name, monkeypatch, filter, operator):
+    store = langchain.TypedVectorStore(client, class_name, EMBEDDING)
+    store.add_texts(["eels", "salt"], [{"source": "a.pdf", "page": 1}, {"source": ["b", "c"], "page": "iv"}])
+    sent, any_of = [], _bounds.any_of
+    monkeypatch.setattr(_bounds, "any_of", lambda parts: sent.extend(parts) or any_of(parts))
+
+    assert [each.page_content for each in store.similarity_search("x", filter=filter)] == ["eels"]
+
+    assert [each["operator"] for each in sent if isinstance(each, dict) and each["path"] == [*filter]] == [operator]
+
+
+def test_a_text_that_sorts_below_all_printable_ones_is_found(client, class_name):
+    store = langchain.TypedVectorStore(client, class_name, EMBEDDING)
+    store.add_texts(["eels", "salt"], [{"source": "a.pdf"}, {"source": "\x00\x01a.pdf"}])
+
+    assert [each.page_content for each in store.similarity_search("x", filter={"source": "\x00\x01a.pdf"})] == ["salt"]
 
 
 # Tenants

@@ -231,6 +231,10 @@ def agreement(framework, leaf, metadata, *, is_match):
     return rule
 
 
+def write_format_1(monkeypatch):
+    monkeypatch.setattr(_records, "marks", lambda *_: [])
+
+
 @pytest.fixture(scope="module")
 def tally():
     counts = Counter()
@@ -248,7 +252,11 @@ def test_drawn_filters_select_what_the_framework_selects(client, class_name, mon
     framework = kind(client, class_name)
     metadata, values = drawn_metadata(draw, DOCUMENTS)
     given = {str(number): each for number, each in zip(draw.sample(range(DOCUMENTS), DOCUMENTS), metadata, strict=True)}
+    if seed % 4 == 2:
+        write_format_1(monkeypatch)
     documents = framework.write(given)
+    if seed % 4 == 1:  # an older release writes the deleted documents again
+        write_format_1(monkeypatch)
 
     for number in range(FILTERS):
         drawn = drawn_filter(draw, framework, values)
