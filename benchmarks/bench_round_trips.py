@@ -16,7 +16,7 @@ from pathlib import Path
 import weaviate
 from benchmarks.bench_server import HEADER, Work, Worker, at_distance, measure
 from benchmarks.harness import ROOT, environment, print_table
-from benchmarks.round_trip_client import CALLS, CONNECT, SIZE, pages, vector_of
+from benchmarks.round_trip_client import AFTER_A_PAUSE, CALLS, CONNECT, PAUSE, SIZE, pages, vector_of
 from tests.support import servers
 from tests.support.definitions import prop
 from weaviate.embedded import EmbeddedDB
@@ -35,6 +35,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description="Measure calls with several round trips on a distant server.")
     parser.add_argument("--distances", type=int, nargs="+", default=[20, 200], help="round trips in milliseconds")
     parser.add_argument("--rounds", type=int, default=3, help="the number of runs of each call")
+    parser.add_argument("--only", default="", metavar="TEXT", help="run only the calls whose title has this text")
     options = parser.parse_args()
     release = servers.release_for(servers.NEWEST)
     if release is None:
@@ -45,12 +46,19 @@ def main() -> None:
         running.callback(database.stop)
         database.start()
         near = running.enter_context(weaviate.Client(database.url))
+        works = [work_of(title, options.rounds) for title in CALLS if options.only in title]
         for distance in options.distances:
-            rows = measure_calls(near, [database.url, str(grpc_port)], distance, options.rounds)
+            rows = measure_calls(near, [database.url, str(grpc_port)], distance, works)
             print_table(HEADER, rows, f"Weaviate {release} with TLS, {distance} ms away, medians in milliseconds")
 
 
-def measure_calls(near: weaviate.Client, address: list[str], distance: int, rounds: int) -> list[list[str]]:
+def work_of(title: str, rounds: int) -> Work:
+    """Return the work for a call. Before a pause, the call runs once, so that its connections are open."""
+    pause = PAUSE if title in AFTER_A_PAUSE else 0
+    return Work(title, rounds, pause=pause, warms_up=title == CONNECT or bool(pause))
+
+
+def measure_calls(near: weaviate.Client, address: list[str], distance: int, works: list[Work]) -> list[list[str]]:
     """Give each client a class of its own, and return the rows of the table."""
     with ExitStack() as running:
         far = running.enter_context(at_distance(address, distance))
@@ -69,7 +77,6 @@ def measure_calls(near: weaviate.Client, address: list[str], distance: int, roun
                 name,
             ]
             workers[kind] = running.enter_context(Worker(command))
-        works = [Work(title, rounds, warms_up=title == CONNECT) for title in CALLS]
         return [row for work in works for row in measure(work, workers, near)]
 
 

@@ -9,6 +9,7 @@ import sys
 import time
 import warnings
 from collections.abc import Callable, Iterable
+from functools import partial
 from hashlib import shake_128
 from importlib import import_module
 from itertools import count
@@ -20,6 +21,10 @@ IMPORT = "5,000 keyed rows that exist"
 SYNC = "a sync of 5,000 rows, 1% changed"
 SMALL_IMPORT = "an import of 12 keyed rows"
 DELETE = "a delete by a filter"
+PAUSE = 12
+LATE_SEARCH = f"a search after {PAUSE} idle seconds"
+LATE_IMPORT = f"an import of 12 keyed rows, after {PAUSE} idle seconds and a search"
+AFTER_A_PAUSE = (LATE_SEARCH, LATE_IMPORT)
 
 _editions = count(1)
 _new_numbers = count(SIZE)
@@ -114,24 +119,34 @@ CALLS: dict[str, Callable[[Ours | Version4], None]] = {
     SYNC: lambda client: client.sync(pages(range(SIZE), next(_editions))),
     SMALL_IMPORT: lambda client: client.store(pages(next(_new_numbers) for _ in range(12))),
     DELETE: lambda client: client.delete(next(_doomed_numbers)),
+    LATE_SEARCH: lambda client: client.search(),
+    LATE_IMPORT: lambda client: client.store(pages(next(_new_numbers) for _ in range(12))),
 }
 """In this order, the sync has nothing to delete."""
 
 
 def main() -> None:
-    """Run each call on a new client that has sent one search. Only the first call counts the time until then."""
+    """Run each call on a new client that has sent one search. Only the first call counts the time until then.
+
+    The calls after a pause share one client, which stays open.
+    """
     warnings.simplefilter("ignore")
     kind, url, grpc_port, name = sys.argv[1:]
+    connect = partial(Version4 if kind == "v4" else Ours, url, int(grpc_port), name)
+    lasting = connect(syncs=False)
     for line in sys.stdin:
         title = line.strip().partition(" ")[2]
         wall, cpu = time.perf_counter(), time.process_time()
-        client = (Version4 if kind == "v4" else Ours)(url, int(grpc_port), name, syncs=title == SYNC)
-        client.search()
+        client = lasting if title in AFTER_A_PAUSE else connect(syncs=title == SYNC)
+        if title != LATE_SEARCH:
+            client.search()
         if title != CONNECT:
             wall, cpu = time.perf_counter(), time.process_time()
         CALLS[title](client)
         print(1000 * (time.perf_counter() - wall), 1000 * (time.process_time() - cpu), flush=True)
-        client.client.close()
+        if client is not lasting:
+            client.client.close()
+    lasting.client.close()
 
 
 if __name__ == "__main__":

@@ -16,10 +16,12 @@ from uuid import UUID
 FRAMEWORKS = ("langchain", "haystack", "llama_index")
 CLASS = "Chunk"
 OPEN, FILL, DELETE = "open", "fill", "delete by a plain key with many values"
+ONE_MATCH = "plain key with a value for each document, =="
 SEARCHES = {
     "plain key with 100 values, ==": ("topic", "==", "topic7"),
     "plain key with 100 values, !=": ("topic", "!=", "topic7"),
     "plain key with a value for 20 documents, ==": ("source", "==", "file7.pdf"),
+    ONE_MATCH: ("chunk", "==", "chunk7"),
     "mixed key, <": ("page", "<", 5),
 }
 TOP, DIMENSIONS, BATCH = 10, 8, 2000
@@ -32,6 +34,7 @@ def drawn_row(number: int, *, is_ours: bool) -> Row:
     """Return the id, the text, the metadata and the vector of a document."""
     chance = random.Random(number)
     metadata: dict[str, Any] = {"topic": f"topic{chance.randrange(100)}", "source": f"file{number // 20}.pdf"}
+    metadata["chunk"] = f"chunk{number}"
     vector = [chance.gauss(0, 1) for _ in range(DIMENSIONS)]
     if number % 20 != 19:
         metadata["page"] = chance.randrange(100)
@@ -156,7 +159,7 @@ def main() -> None:
 
     def run(work: str) -> None:
         if work in SEARCHES:
-            assert len(store.search(*SEARCHES[work])) == TOP
+            assert len(store.search(*SEARCHES[work])) == (1 if work == ONE_MATCH else TOP)
         elif work == DELETE:
             store.delete("source", f"file{next(files)}.pdf")
         elif work == FILL:
