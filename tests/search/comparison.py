@@ -49,12 +49,12 @@ def _ask(client: weaviate.Client, query: str) -> Reply:
             return client.query.raw(query)
         except GraphQLRequiredError as error:
             return {"needs GraphQL": error.clause}
+        except UnexpectedStatusCodeException as error:
+            return {"error": str(error)}
         except QueryValueError as error:
             if "with_options(repairs=False)" not in str(error):
                 raise
             return _ask(client.with_options(repairs=False), query)  # the APIs must agree on what that sends, too
-        except UnexpectedStatusCodeException as error:
-            return {"error": str(error)}
 
 
 @dataclass

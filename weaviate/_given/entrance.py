@@ -7,7 +7,7 @@ that an object which needs no lookup opens no span and calls no header function.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Any, NamedTuple, cast
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import get_valid_uuid
 from weaviate._given.object_kinds import Fields, WriteCall, fields_of
@@ -113,5 +113,8 @@ def _of_typed(typed: Model, fields: Fields, call: WriteCall, uuid: UUID | None, 
 
 
 def _valid_uuid(uuid: UUID | None, call: WriteCall) -> str | None:
-    is_optional = call.name not in {"update", "replace"}
-    return None if uuid is None and is_optional else get_valid_uuid(cast("UUID", uuid))
+    if uuid is not None:
+        return get_valid_uuid(uuid)
+    if call.name in {"update", "replace"}:  # a missing argument, which is no refused value
+        raise TypeError("uuid must be str or UUID, None was given")
+    return None

@@ -8,6 +8,7 @@ from weaviate._core.arguments import class_name_of, property_name_of, with_lists
 from weaviate._core.definitions import properties_by_name
 from weaviate._core.hints import did_you_mean
 from weaviate._core.objects import EXTRA_KEYS_ADVICE, ExtraRow
+from weaviate._core.value_errors import RefusedValueError
 from weaviate._server.catalog import Catalog, look_up_class
 from weaviate.classes.dict_values import encode_value, encode_values, is_other_iterable
 from weaviate.classes.property import MutableProperty, TypedProperty
@@ -127,7 +128,7 @@ class RowNames:
         for path, problem in _problems(self._model, unknown, definition):
             message = (messages or {}).get(".".join(path))
             if self._is_strict:
-                raise ValueError(message or f"{problem} {self._advice(path)}")
+                raise RefusedValueError(message or f"{problem} {self._advice(path)}")
             if message:
                 warn_caller(message)
             else:
@@ -215,7 +216,7 @@ def _mapped(row: Mapping[Any, Any], kind: type[Record], path: tuple[str, ...], u
     for key, value in row.items():
         name = key if key in known or key in extra_names else _server_name(kind, key)
         if name in values:
-            raise ValueError(f"two fields of the row are the property {'.'.join((*path, name))}: leave one out")
+            raise RefusedValueError(f"two fields of the row are the property {'.'.join((*path, name))}: leave one out")
         stored = name
         if name not in known and not path and isinstance(key, str):
             stored = property_name_of(name)
@@ -237,7 +238,7 @@ def _check_spellings(values: JsonObject, capitalized: str) -> None:
     if values[capitalized] is None or values.get(stored) is None:  # the server keeps the other value
         return
     if with_lists(values[stored]) != with_lists(values[capitalized]):
-        raise ValueError(
+        raise RefusedValueError(
             f"the fields {capitalized!r} and {stored!r} of the row are the property {stored}: leave one out"
         )
 

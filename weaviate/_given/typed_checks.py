@@ -16,6 +16,7 @@ from weaviate._core.definitions import (
     vectors_by_name,
 )
 from weaviate._core.objects import ColumnVector
+from weaviate._core.value_errors import RefusedValueError
 from weaviate.types import TypedClass, is_mapping
 
 if TYPE_CHECKING:
@@ -73,7 +74,7 @@ def _check_vector_shapes(model: type[Model], vector: Any) -> None:
         if name in takes_rows and values is not None and not fits_both:
             given = False if type(values) is ColumnVector else has_rows(values)
             if given is not None and given != takes_rows[name]:
-                raise ValueError(_wrong_shape(model.__collection__, name, takes_rows=takes_rows[name]))
+                raise RefusedValueError(_wrong_shape(model.__collection__, name, takes_rows=takes_rows[name]))
 
 
 @lru_cache(maxsize=1000)

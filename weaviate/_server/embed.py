@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
 
 from weaviate._core.arguments import check_minimum, type_name
 from weaviate._core.uuids import is_blank
+from weaviate._core.value_errors import RefusedTypeError
 from weaviate.connect.flow import Call, Flow
 from weaviate.types import ArrayLike, Vector, is_list_or_tuple
 
@@ -100,7 +101,7 @@ def joined_text(values: Iterable[object]) -> str | None:
             if value and not value.isspace():
                 texts.append(value)
         elif not is_blank(value):
-            raise TypeError(f"expected a string or None, {value!r:.80} was given")
+            raise RefusedTypeError(f"expected a string or None, {value!r:.80} was given")
     return "\n".join(texts) or None
 
 

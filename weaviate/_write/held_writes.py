@@ -19,6 +19,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import get_vector
+from weaviate._core.value_errors import RefusedValueError
 from weaviate._write import marks, rules
 from weaviate._write.write import Target, Traits, Write
 from weaviate.connect.base_connection import BaseConnection
@@ -71,6 +72,8 @@ def check_or_hold(target: TargetInCall, write: Write) -> Flow[HeldWrite | None]:
     """Run the rules on a write, which they may correct. Return None if it has passed them all."""
     try:
         yield from rules.check(target, write)
+    except RefusedValueError:  # as for a write that meets no rule, the call that brought the value raises
+        raise
     except WriteRefusedError as error:
         return HeldWrite(target.class_name, target.model, target.tenant, write, refusal=str(error))
     except Postponed:

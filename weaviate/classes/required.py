@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from weaviate._core.arguments import property_name_of
+from weaviate._core.value_errors import RefusedValueError
 from weaviate.classes.property import TypedProperty
 from weaviate.exceptions import ResultValueError
 from weaviate.types import is_list_or_tuple, is_mapping
@@ -65,12 +66,12 @@ def _nested_objects(value: Any) -> Iterator[Mapping[str, Any]]:
 
 
 def _write_error(property_: TypedProperty) -> ValueError:
-    return ValueError(f"{_rule(property_)}, but the object has no value for it: give it one")
+    return RefusedValueError(f"{_rule(property_)}, but the object has no value for it: give it one")
 
 
 def removal_error(property_: TypedProperty) -> ValueError:
     """Create the error for an update or an assignment that sets a required property to None."""
-    return ValueError(f"{_rule(property_)}, so it can't be None: give it a value, or leave it out")
+    return RefusedValueError(f"{_rule(property_)}, so it can't be None: give it a value, or leave it out")
 
 
 def read_error(property_: TypedProperty, uuid: str | None) -> ResultValueError:

@@ -12,7 +12,11 @@ from weaviate._core.tokenization import Alternatives, Whole
 from weaviate.classes.property import TypedProperty, original_of
 from weaviate.classes.property_paths import R, Selectable, first_property
 from weaviate.classes.record import Model
+from weaviate.exceptions import QueryValueError
 from weaviate.types import AnyDict, ClassName, is_list_or_tuple, is_mapping
+
+PARENTHESES = "&, | and ~ bind tighter than a comparison, so put each one in parentheses, as in (a > 1) & (b == 2)"
+"""The advice for `a > 1 & b == 2`, which Python reads as `a > (1 & b) == 2`."""
 
 
 class Condition(Generic[R]):
@@ -39,14 +43,10 @@ class Condition(Generic[R]):
         return self._join("Or", other)
 
     def __rand__(self, other: AnyDict) -> Condition[R]:
-        if not is_mapping(other):
-            return NotImplemented
-        return _from_dict(other) & self
+        return _left_operand(other) & self
 
     def __ror__(self, other: AnyDict) -> Condition[R]:
-        if not is_mapping(other):
-            return NotImplemented
-        return _from_dict(other) | self
+        return _left_operand(other) | self
 
     def __invert__(self) -> Condition[R]:
         """Negate the filter. Servers before 1.33 reject negated filters."""
@@ -83,6 +83,14 @@ def _from_dict(where: AnyDict) -> Condition[Any]:
     return Condition(copy_of_containers(dict(where)))
 
 
+def _left_operand(other: object) -> Condition[Any]:
+    """Return the filter before `&` or `|`. In `a > 1 & (b == 2)`, Python passes the 1."""
+    if is_mapping(other):
+        return _from_dict(other)
+    advice = "all_of and any_of join filters that may be None" if other is None else PARENTHESES
+    raise TypeError(f"{other!r:.80} is not a filter: {advice}")
+
+
 def _conditions(filters: Iterable[Any]) -> list[Condition[Any]]:
     """Return the filters that are not None, with each dict as a `Condition`."""
     return [_from_dict(each) if is_mapping(each) else each for each in filters if each is not None]
@@ -104,7 +112,7 @@ def any_of(conditions: Iterable[Condition[R] | AnyDict | None]) -> Condition[R]:
     """
     given = _conditions(conditions)
     if not given:
-        raise ValueError("any_of needs at least one filter: with none, no object matches, so skip the query")
+        raise QueryValueError("any_of needs at least one filter: with none, no object matches, so skip the query")
     groups: dict[object, list[Condition[R]]] = {}
     for position, each in enumerate(given):
         where = each.content if isinstance(each, Condition) else {}  # pyright: ignore[reportUnnecessaryIsInstance]

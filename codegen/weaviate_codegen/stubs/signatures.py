@@ -239,6 +239,6 @@ def _text(annotation: ast.expr | None) -> str:
 
 
 def _default(value: ast.expr | None) -> str | None:
-    if value is None:
+    if value is None or ast.unparse(value) == "REQUIRED":
         return None
     return ast.unparse(value).replace("'", '"') if isinstance(value, ast.Constant) else "..."

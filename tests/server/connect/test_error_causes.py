@@ -17,6 +17,7 @@ from weaviate.exceptions import (
     WeaviateGraphQLError,
     WriteRefusedError,
 )
+from weaviate.util import generate_local_beacon
 
 CAUSES = (ObjectNotFoundError, TenantNotFoundError, TenantNotActiveError, ClassNotFoundError, ReadOnlyShardError)
 ID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
@@ -114,15 +115,24 @@ def test_calls_name_a_missing_object(client, make_class):
             client.query.get(name, ["title"]).with_near_object({"id": ID}).do()
 
 
-def test_a_missing_target_of_a_reference_is_no_missing_object(client, make_class):
+def test_a_missing_target_of_a_reference_is_a_missing_object(client, make_class):
     name = make_class(*PROPERTIES)
     client.schema.property.create(name, {"name": "cites", "dataType": [name]})
     stored = client.data_object.create({"title": "sea"}, name)
+    objects, cites = client.data_object, {"cites": [generate_local_beacon(ID, name)]}
+    writes = (
+        lambda: objects.create(cites, name),
+        lambda: objects.update(cites, name, stored),
+        lambda: objects.replace(cites, name, stored),
+        lambda: objects.reference.add(stored, "cites", ID, name, name),
+        lambda: objects.reference.update(stored, "cites", ID, name, name),
+    )
 
-    with pytest.raises(UnexpectedStatusCodeException) as raised:
-        client.data_object.reference.add(stored, "cites", ID, name, name)
-
-    assert not isinstance(raised.value, CAUSES)
+    for write in writes:
+        with pytest.raises(ObjectNotFoundError, match=ID) as raised:
+            write()
+        assert isinstance(raised.value, UnexpectedStatusCodeException)
+    assert "cites" not in objects.get_by_id(stored, class_name=name)["properties"]
 
 
 def test_refused_writes_have_one_class(client, make_class):
@@ -178,4 +188,5 @@ def test_a_value_that_an_error_quotes_selects_no_cause(client, make_class):
         with pytest.raises(BatchError) as batch:
             client.batch.import_objects([{"day": value}], name, progress=False)
 
-        assert (type(single.value), type(batch.value)) == (UnexpectedStatusCodeException, BatchError)
+        assert type(single.value).__bases__ == (WriteRefusedError, UnexpectedStatusCodeException)
+        assert type(batch.value) is BatchError

@@ -99,6 +99,63 @@ def test_a_class_before_the_uuid_is_told_the_order(client, method):
         getattr(client.data_object, method)(Article, UUID)
 
 
+@pytest.mark.parametrize("name", ["score", "distance", "certainty"])
+def test_a_value_of_a_search_is_found_under_additional(client, name):
+    client.data_object.create(Category(rank=1), vector=[1.0, 0.0])
+    hit = client.query.get(Category).with_near_vector([1.0, 0.0]).first()
+
+    assert advice_for(hit, name) == f"hit.additional.{name}"
+    assert advice_for(Category, name) == f"Category.additional.{name}"
+
+
+def test_a_score_of_the_program_takes_precedence():
+    class Scored:
+        __slots__ = ()
+
+        @property
+        def score(self):
+            return self.rank * 10
+
+    class Mixed(Category, Scored):
+        pass
+
+    class Own(Category):
+        __slots__ = ("score",)
+
+    own = Own()
+    own.score = 3
+
+    assert (Article(score=0.5).score, Mixed(rank=2).score, own.score) == (0.5, 20, 3)
+    assert "score" in dir(own)
+    assert "score" in dir(Mixed)
+
+
+@pytest.mark.parametrize(
+    "build",
+    [
+        lambda: Article.word_count > 1 & Article.word_count < 9,
+        lambda: Article.title == "Tides" | Article.title == "Eels",
+        lambda: (Article.word_count > 1) & Article.title == "Tides",
+        lambda: Article.word_count > 1 & (Article.title == "Tides"),
+        lambda: Article.word_count > 1 | Article.title.like("T*"),
+        lambda: ~Article.word_count > 1,
+    ],
+)
+def test_a_filter_without_parentheses_is_told_to_add_them(build):
+    with pytest.raises(TypeError, match=r"put each one in parentheses, as in \(a > 1\) & \(b == 2\)"):
+        build()
+
+
+def test_none_before_a_filter_is_told_about_all_of():
+    with pytest.raises(TypeError, match="None is not a filter: all_of and any_of"):
+        _ = None & (Article.word_count > 1)
+
+
+def test_an_import_without_a_class_is_told_where_it_goes(client):
+    with pytest.raises(TypeError, match=r"as in import_objects\(articles, Article\)"):
+        client.batch.import_objects([Article(title="Tides")])
+
+
 class OwnFilter(dict):
     @classmethod
     def is_null(cls, name):

@@ -25,6 +25,7 @@ from weaviate._core.arguments import (
     without_twin,
 )
 from weaviate._core.objects import ColumnVector
+from weaviate._core.value_errors import RefusedValueError
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.floats import is_finite, pack_floats
 from weaviate.connect.protobuf import encode, encode_struct, encoded_key, varint
@@ -229,7 +230,7 @@ def _rest_vectors(vector: VectorInput | None) -> list[bytes]:
     if not _is_named(vector):
         encoded = _json_vector(vector)
         if encoded.startswith(b"[["):  # the server would reject the whole request
-            raise ValueError(
+            raise RefusedValueError(
                 "vector must be a list of numbers, a list of lists was given: pass one row, such as vectors[0]. "
                 'A multi-vector needs its name, as in {"tokens": vectors}'
             )

@@ -26,7 +26,12 @@ from weaviate.batch._engine.sizing import Pacer
 from weaviate.batch._engine.unclear_outcomes import log_late_write, may_land_late
 from weaviate.batch.results import FailedItem
 from weaviate.connect.flow import Flow, Pause, Steps
-from weaviate.exceptions import UnauthorizedException, WeaviateBaseError, WriteRefusedError
+from weaviate.exceptions import (
+    UnauthorizedException,
+    UnexpectedStatusCodeException,
+    WeaviateBaseError,
+    WriteRefusedError,
+)
 from weaviate.files.import_report import ROW_ERRORS
 from weaviate.files.options.import_request import UpdateArguments
 from weaviate.files.sinks.new_objects import NewObjects
@@ -266,9 +271,9 @@ class Lanes:
             try:
                 flow = self._patches.check(change) if arguments.dry_run else self._patches.apply(change, placeholders)
                 is_created = yield from self._connection.steps(flow)
-            except WriteRefusedError as error:
-                return Failure(error, 0, stored=False)
             except WeaviateBaseError as error:
+                if isinstance(error, WriteRefusedError) and not isinstance(error, UnexpectedStatusCodeException):
+                    return Failure(error, 0, stored=False)
                 is_doubtful |= may_be_stored(error) or bool(placeholders)
                 if may_land_late(error, self._connection.clock() - started) and not arguments.dry_run:
                     log_late_write([self._name], [change.body["id"]])

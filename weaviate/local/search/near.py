@@ -323,8 +323,9 @@ def _check_vectorized(collection: Collection, names: Sequence[str]) -> None:
     """Raise `Refusal` if a text search targets a vector that has no vectorizer."""
     if not set(names) <= set(collection.vectorized):
         raise Refusal(
-            f"class '{collection.name}' has no vectorizer for this vector: give the vector of the text too, for example"
-            ' with_hybrid("sea", vector=[...]), or use with_near_vector'
+            f"class '{collection.name}' has no vectorizer for this vector: give the client your model, as in"
+            f' embed={{"{collection.name}": Embed(model.encode, "title")}}. Or give the vector of the text, as in'
+            ' with_hybrid("sea", vector=[...]) and with_near_vector'
         )
 
 
