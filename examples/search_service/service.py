@@ -1,4 +1,4 @@
-"""A search service for the notes of many customers: tenants, hybrid search, pages and facets, made with FastAPI.
+"""A search service for the notes of many customers: tenants, hybrid search, sorted pages and facets, with FastAPI.
 
     uvicorn examples.search_service.service:app
 
@@ -12,15 +12,18 @@ import os
 from collections.abc import AsyncGenerator
 from contextlib import asynccontextmanager
 from datetime import date
-from typing import Annotated
+from functools import partial
+from http import HTTPStatus
+from typing import Annotated, Literal
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, FastAPI, HTTPException, Path, Query, Request
+from fastapi.exceptions import RequestValidationError
 from fastapi.responses import JSONResponse
 from pydantic import AwareDatetime, BaseModel, Field
 
+from weaviate import exceptions
 from weaviate.classes import Condition, all_of, pick, require
-from weaviate.exceptions import ObjectNotFoundError, TenantNotFoundError, WriteRefusedError
 from weaviate.local import HashingVectorizer, echo_generator
 
 from . import notes
@@ -33,6 +36,22 @@ PROPERTIES = (Note.title.boost(2), Note.body)
 """The properties in which a search looks for keywords."""
 
 TOP_TAGS = Note.tags.agg.top_occurrences(10)
+
+SORTS = {"oldest": Note.written_at.asc(), "newest": Note.written_at.desc()}
+"""The sort menu, beside "relevance". A sort covers all ranked notes, and those without a date come last."""
+
+STATUSES: dict[type[Exception], HTTPStatus] = {
+    exceptions.ObjectNotFoundError: HTTPStatus.NOT_FOUND,
+    exceptions.TenantNotFoundError: HTTPStatus.NOT_FOUND,  # the first note of a customer creates the tenant
+    exceptions.ObjectAlreadyExistsException: HTTPStatus.CONFLICT,
+    exceptions.QueryTypeError: HTTPStatus.UNPROCESSABLE_CONTENT,
+    exceptions.QueryValueError: HTTPStatus.UNPROCESSABLE_CONTENT,
+    exceptions.WriteRefusedError: HTTPStatus.UNPROCESSABLE_CONTENT,
+    exceptions.ReadOnlyShardError: HTTPStatus.SERVICE_UNAVAILABLE,
+    exceptions.TenantNotActiveError: HTTPStatus.SERVICE_UNAVAILABLE,
+    exceptions.WeaviateConnectionError: HTTPStatus.SERVICE_UNAVAILABLE,
+}
+"""The status for each exception of the client. Any other exception is a bug or a fault, and gives 500."""
 
 
 class Draft(BaseModel):
@@ -76,6 +95,7 @@ class Search(BaseModel):
     tag: str | None = None
     since: date | None = None
     max_distance: float | None = Field(None, gt=0, le=2)
+    sort: Literal["relevance", "oldest", "newest"] = "relevance"
     page: int = Field(1, ge=1, le=DEPTH)
     limit: int = Field(10, ge=1, le=100)
 
@@ -157,6 +177,8 @@ async def search(client: Client, wanted: Annotated[Search, Query()]) -> Results:
     query = query.with_hybrid(
         wanted.words, properties=PROPERTIES, target="meaning", max_vector_distance=wanted.max_distance, depth=DEPTH
     )
+    if wanted.sort != "relevance":
+        query = query.with_sort(SORTS[wanted.sort])
     offset = (wanted.page - 1) * wanted.limit
     page = await query.with_offset(offset).with_limit(wanted.limit).into(Hit).page(TOP_TAGS)
     return Results(hits=page.hits, total=page.total, tags=dict(page[TOP_TAGS]))
@@ -170,23 +192,20 @@ async def answer(client: Client, question: str) -> Answer:
     return Answer(text=sources[0].answer if sources else None, sources=[source.title for source in sources])
 
 
+async def client_error(status: HTTPStatus, _request: Request, error: Exception) -> JSONResponse:
+    """Answer an exception with its status. Only the message about a bad value is meant for the caller."""
+    detail = str(error) if status == HTTPStatus.UNPROCESSABLE_CONTENT else status.phrase
+    return JSONResponse({"detail": detail}, status)
+
+
 app = FastAPI(lifespan=lifespan)
 app.include_router(router)
+for kind, status in STATUSES.items():
+    app.add_exception_handler(kind, partial(client_error, status))
 
 
-@app.exception_handler(TenantNotFoundError)
-async def unknown_customer(request: Request, _error: TenantNotFoundError) -> JSONResponse:
-    """Answer 404 on every route. The first note of a customer creates the tenant."""
-    return JSONResponse({"detail": f"{request.path_params['customer']} has no notes"}, 404)
-
-
-@app.exception_handler(ObjectNotFoundError)
-async def unknown_note(request: Request, _error: ObjectNotFoundError) -> JSONResponse:
-    """Answer 404 to the edit of a note that does not exist."""
-    return JSONResponse({"detail": f"there is no note {request.path_params['uuid']}"}, 404)
-
-
-@app.exception_handler(WriteRefusedError)
-async def refused_value(_request: Request, error: WriteRefusedError) -> JSONResponse:
-    """Answer 422 to a value that Weaviate can't store safely, such as a blank tag."""
-    return JSONResponse({"detail": str(error)}, 422)
+@app.exception_handler(RequestValidationError)
+async def invalid_request(_request: Request, error: RequestValidationError) -> JSONResponse:
+    """Answer 422 without the input. FastAPI's own handler repeats it, and fails for NaN or a lone surrogate."""
+    problems = [{"loc": each["loc"], "msg": each["msg"]} for each in error.errors()]
+    return JSONResponse({"detail": problems}, HTTPStatus.UNPROCESSABLE_CONTENT)

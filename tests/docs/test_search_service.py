@@ -1,5 +1,6 @@
 """The search service of the examples keeps customers apart, searches and generates."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -52,8 +53,32 @@ def test_an_edit_is_stored_or_gets_the_status_of_its_error(browser):
 
     assert browser.patch(f"/anna/notes/{uuid}", json={"tags": ["moon"]}).status_code == 204
     assert browser.patch(f"/anna/notes/{uuid}", json={"tags": [" "]}).status_code == 422
-    assert browser.patch(f"/ben/notes/{uuid}", json={"tags": ["mine"]}).json() == {"detail": f"there is no note {uuid}"}
+    assert browser.patch(f"/ben/notes/{uuid}", json={"tags": ["mine"]}).status_code == 404
     assert browser.get(f"/anna/notes/{uuid}").json()["tags"] == ["moon"]
+
+
+def test_its_statuses_are_those_of_the_guide():
+    pytest.importorskip("fastapi")
+    from examples.search_service.service import STATUSES
+
+    guide = (FOLDER.parents[1] / "docs" / "guides" / "errors.md").read_text()
+    rows = re.findall(r"(?m)^\| (.+) \| (\d{3}) \|$", guide)
+
+    in_guide = {name: int(status) for names, status in rows for name in re.findall(r"`(\w+)`", names)}
+    assert in_guide == {kind.__name__: status for kind, status in STATUSES.items()}
+
+
+def test_the_menu_sorts_all_hits(browser):
+    browser.post("/anna/notes", json=TIDES)
+    browser.post("/anna/notes", json={"title": "Eels", "body": "At sea", "written_at": "2023-01-01T00:00:00Z"})
+
+    def titles(sort):
+        hits = browser.get("/anna/search", params={"words": "moon", "sort": sort}).json()["hits"]
+        return [hit["title"] for hit in hits]
+
+    assert titles("relevance")[0] == "Tides"
+    assert titles("oldest") == ["Eels", "Tides", "Bread"]
+    assert titles("newest") == ["Tides", "Eels", "Bread"]
 
 
 def test_its_program_prints_two_pages_and_the_facets(monkeypatch, capsys):

@@ -6,10 +6,13 @@ The same tests run on local mode and on the newest server. Only the vectorizer i
 import asyncio
 import csv
 import json
+import random
 from collections import Counter
 from contextlib import ExitStack
+from datetime import UTC, datetime, timedelta
 from itertools import count
 from pathlib import Path
+from urllib.parse import urlencode
 
 import pytest
 from fastapi.testclient import TestClient
@@ -110,10 +113,10 @@ def notes_of(client, customer):
     return {note["id"]: note for note in client.data_object.iterate("Note", tenant=customer)}
 
 
-def all_pages(browser, **search):
+def all_pages(browser, customer="anna", **search):
     hits = []
     for page in count(1):
-        found = browser.get("/anna/search", params=search | {"page": page, "limit": 100}).json()["hits"]
+        found = browser.get(f"/{customer}/search", params=search | {"page": page, "limit": 100}).json()["hits"]
         if not found:
             return hits
         assert len(hits) % 100 == 0, "only the last page is short"
@@ -133,6 +136,21 @@ def test_pages_total_and_facets_agree(browser, client, tag, total):
     assert [hit["relevance"] for hit in hits] == sorted((hit["relevance"] for hit in hits), reverse=True)
 
 
+def test_sorted_pages_have_the_hits_of_the_search_with_undated_notes_last(browser, client):
+    days = [datetime(2024, 1, 1, tzinfo=UTC) + timedelta(number * 7 % 150) for number in range(150)]
+    rows = [row | {"writtenAt": day if day.day % 5 else None} for row, day in zip(ROWS, days, strict=False)]
+    client.batch.import_objects(rows, "Note", uuid="source", tenant="emil")
+    dates = {uuid: note["properties"].get("writtenAt") for uuid, note in notes_of(client, "emil").items()}
+    dated = sorted(filter(None, dates.values()))
+    undated = [None] * (len(dates) - len(dated))
+
+    for sort, expected in {"oldest": dated + undated, "newest": dated[::-1] + undated}.items():
+        hits = all_pages(browser, "emil", words="printer", sort=sort)
+
+        assert [dates[hit["id"]] for hit in hits] == expected
+        assert {hit["id"] for hit in hits} == dates.keys()
+
+
 def test_a_distance_leaves_out_notes_that_are_about_something_else(browser):
     search = {"words": "printer", "max_distance": 0.6}
 
@@ -145,7 +163,66 @@ def test_a_distance_leaves_out_notes_that_are_about_something_else(browser):
 def test_an_unknown_customer_gets_404(browser, route):
     response = browser.get(f"/nobody/{route}")
 
-    assert (response.status_code, response.json()) == (404, {"detail": "nobody has no notes"})
+    assert (response.status_code, response.json()) == (404, {"detail": "Not Found"})
+
+
+TEXTS = [
+    *("printer", "the printer fails", "", " ", "\n", "the", "&", "*", '"', "\\", "{title}", "\x00", "\ud800", "É🌊"),
+    *("x" * 5000, "tenant not found", "weaviate://localhost/Note/1"),
+]
+TIMES = [
+    *("2024-03-31T09:00:00Z", "2024-03-31T09:00:00", "2024-03-31", "2024-02-30", "1970-01-01T00:00:00+23:59"),
+    *("0001-01-01", "9999-12-31", "0001-01-01T00:00:00+14:00", "9999-12-31T23:59:59-14:00"),
+]
+NUMBERS = [1, 2, 100, 1000, 0, -1, 0.5, 1e-300, 2**31, 10**30, float("nan"), float("inf")]
+ANYTHING = [*TEXTS, *TIMES, *NUMBERS, None, True, [], [None], [[]], {}, {"\ud800": 1}]
+TAGS = [[], ["open", "open"], *([text] for text in TEXTS)]
+DRAFT = {"title": TEXTS, "body": TEXTS, "tags": TAGS, "written_at": TIMES}
+SEARCH = {
+    "words": TEXTS,
+    "tag": TEXTS,
+    "since": TIMES,
+    "max_distance": NUMBERS,
+    "sort": ["relevance", "oldest", "newest"],
+    "page": NUMBERS,
+    "limit": NUMBERS,
+}
+
+
+def drawn_values(draw, choices, *required):
+    """Most values have the right type, so that they get past FastAPI."""
+    names = [name for name in choices if draw.random() < (0.97 if name in required else 0.35)]
+    return {name: draw.choice(choices[name] if draw.random() < 0.9 else ANYTHING) for name in names}
+
+
+def drawn_request(draw, uuids):
+    """Return a method, a URL and a body."""
+    customer = draw.choice(["fritz"] * 20 + ["nobody", "a b"])
+    note = f"/{customer}/notes/{draw.choice([*uuids[-8:], key_uuid('Note', 'missing'), '7'])}"
+    search = urlencode(drawn_values(draw, SEARCH, "words"), errors="surrogatepass")
+    requests = [
+        ("POST", "/fritz/notes", json.dumps(drawn_values(draw, DRAFT, "title", "body"))),
+        ("PATCH", note, json.dumps(drawn_values(draw, {"tags": TAGS}, "tags"))),
+        ("GET", note, None),
+        ("GET", f"/{customer}/search?{search}", None),
+    ]
+    return draw.choices(requests, weights=[3, 2, 1, 6])[0]
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_no_drawn_request_gives_status_500(browser, seed):
+    draw, statuses = random.Random(seed), Counter()
+    uuids = [browser.post("/fritz/notes", json={"title": "Printer", "body": "It fails"}).json()]
+
+    for _ in range(150):
+        method, url, body = drawn_request(draw, uuids)
+        # The browser raises each exception that the service would answer with 500.
+        response = browser.request(method, url, content=body, headers={"content-type": "application/json"})
+        statuses[response.status_code] += 1
+        if method == "POST" and response.is_success:
+            uuids.append(response.json())
+
+    assert statuses.keys() == {200, 204, 404, 422}
 
 
 @pytest.mark.usefixtures("browser")
