@@ -18,7 +18,7 @@ import time
 import warnings
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 from contextlib import ExitStack
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cache, partial
 from importlib import import_module
 from itertools import cycle
@@ -39,12 +39,21 @@ ANSWERS = "answers"
 PAGES = 10
 OFFER_FIELDS = ["number", "title", "category", "price"]
 CATEGORY, HIGHEST_PRICE = "chairs", 50.0
+CHEAPEST = {
+    "cheapest first": (None, 0),
+    "cheapest first, filtered": ("inStock", 0),
+    "cheapest first, offset 2,000": (None, 2000),
+    "cheapest first, filtered, offset 2,000": ("inStock", 2000),
+    "cheapest first, 68 matches": ("isRare", 0),
+    "cheapest first, 68 matches, the short last page": ("isRare", 60),
+}
+"""Ascending pages, each with the boolean property that its filter asks for, and its offset."""
 FACETS = ("facets of a filter", "facets of a hybrid search at depth 500", "facets of a keyword search")
 
 
 @dataclass
 class Pages:
-    """A work that reads the next of the first `PAGES` pages of a query in each run.
+    """A work that reads the next of the first `PAGES` pages of a query in each run, or always the page at `offset`.
 
     `read` takes an offset and a limit. `summary` returns the number of an offer, followed by those of its sellers.
     """
@@ -52,15 +61,21 @@ class Pages:
     read: Callable[[int, int], Sequence[Any]]
     summary: Callable[[Any], list[int]]
     size: int = PAGE_SIZE
+    offset: int | None = None
     _numbers: Iterator[int] = field(default_factory=lambda: cycle(range(PAGES)))
+
+    @property
+    def _offsets(self) -> Sequence[int]:
+        return range(0, PAGES * self.size, self.size) if self.offset is None else [self.offset]
 
     def __call__(self) -> object:
         """Read the next page."""
-        return self.read(next(self._numbers) * self.size, self.size)
+        offsets = self._offsets
+        return self.read(offsets[next(self._numbers) % len(offsets)], self.size)
 
     def answers(self) -> list[list[int]]:
         """Return the summaries of the rows of all pages."""
-        return [self.summary(row) for page in range(PAGES) for row in self.read(page * self.size, self.size)]
+        return [self.summary(row) for offset in self._offsets for row in self.read(offset, self.size)]
 
 
 class Works:
@@ -264,6 +279,10 @@ def _our_pages(client: Any) -> dict[str, Pages]:
 
         return Pages(read, summary, size)
 
+    def cheapest(flag: str | None, offset: int) -> Pages:
+        where = flag and {"path": [flag], "operator": "Equal", "valueBoolean": True}
+        return replace(pages("Offer", where=where, sort={"path": ["price"], "order": "asc"}), offset=offset)
+
     return {
         "a filtered page": pages("Offer", where=in_category),
         "a sorted page": pages("Offer", sort={"path": ["added"], "order": "desc"}),
@@ -271,10 +290,9 @@ def _our_pages(client: Any) -> dict[str, Pages]:
         "a page of a price range, with indexRangeFilters": pages("RangeIndexed", where=cheap),
         "20 rows with references": pages("Offer", sellers),
         "200 rows with references": pages("Offer", sellers, size=200),
-        "cheapest first": pages("Offer", sort={"path": ["price"], "order": "asc"}),
-        "cheapest first, with indexRangeFilters": pages("Offer", sort={"path": ["indexedPrice"], "order": "asc"}),
+        **{name: cheapest(flag, offset) for name, (flag, offset) in CHEAPEST.items()},
         "cheapest first, by a required property": Pages(
-            partial(_cheapest_typed_offers, client), lambda row: [row.number]
+            partial(_cheapest_typed_offers, client), lambda row: [row.number], offset=0
         ),
         "newest first": pages("Offer", sort={"path": ["added"], "order": "desc"}),
     }
@@ -395,6 +413,10 @@ def _pages_of_version_4(client: Any) -> dict[str, Pages]:
         fetch = partial(client.collections.use(name).query.fetch_objects, return_properties=OFFER_FIELDS, **options)
         return Pages(lambda offset, limit: fetch(offset=offset, limit=limit).objects, summary, size)
 
+    def cheapest(flag: str | None, offset: int) -> Pages:
+        filters = flag and query.Filter.by_property(flag).equal(val=True)
+        return replace(pages("Offer", filters=filters, sort=query.Sort.by_property("price")), offset=offset)
+
     return {
         "a filtered page": pages("Offer", filters=in_category),
         "a sorted page": pages("Offer", sort=query.Sort.by_property("added", ascending=False)),
@@ -402,9 +424,8 @@ def _pages_of_version_4(client: Any) -> dict[str, Pages]:
         "a page of a price range, with indexRangeFilters": pages("RangeIndexed", filters=cheap),
         "20 rows with references": pages("Offer", return_references=sellers),
         "200 rows with references": pages("Offer", return_references=sellers, size=200),
-        "cheapest first": pages("Offer", sort=query.Sort.by_property("price")),
-        "cheapest first, with indexRangeFilters": pages("Offer", sort=query.Sort.by_property("indexedPrice")),
-        "cheapest first, by a required property": pages("Offer", sort=query.Sort.by_property("price")),
+        **{name: cheapest(flag, offset) for name, (flag, offset) in CHEAPEST.items()},
+        "cheapest first, by a required property": cheapest(None, 0),
         "newest first": pages("Offer", sort=query.Sort.by_property("added", ascending=False)),
     }
 
