@@ -3,6 +3,7 @@
 The server has no such order. It puts these objects first, or leaves them out: `sort_bounds.py` explains when.
 """
 
+from collections.abc import Generator
 from dataclasses import replace
 from itertools import dropwhile
 from typing import Any
@@ -23,7 +24,7 @@ from weaviate._query.conditions import (
 )
 from weaviate._query.look_ups import FEW, UUID, LookUps, NoAnswerError, uuids_of
 from weaviate._query.page_selection import ID, PageSelection
-from weaviate._query.staged_query import StageFlow
+from weaviate._query.staged_query import StagedQuery, StageFlow
 from weaviate._query.workaround import Workaround, WorkaroundFlow, rows_of
 from weaviate._query.workarounds.prompts import move_grouped_result
 from weaviate._query.workarounds.sort_bounds import (
@@ -32,8 +33,11 @@ from weaviate._query.workarounds.sort_bounds import (
     filtered,
     up_to_end_of_page,
 )
+from weaviate.connect.flow import FlowStep
 from weaviate.search.thresholds import DEFAULT_LIMIT, asks_for_all
 from weaviate.types import JsonObject
+
+type _Flow[T] = Generator[FlowStep | StagedQuery | ClassRequest, Any, T]
 
 _ROWS_TO_SKIP = 100
 """Reading up to this many whole rows that are not on the page costs less than a request for the page's objects."""
@@ -137,7 +141,7 @@ class _Page:
         self._sorted_by = IndexedProperty.in_class(name, definition)
         self._end = request.offset + (request.limit or 0)
 
-    def rows(self, shown: ClassRequest, most_rows: int | None = None) -> StageFlow[Rows | None]:
+    def rows(self, shown: ClassRequest, most_rows: int | None = None) -> _Flow[Rows | None]:
         """Return the page with the fields of `shown`, or None if a response would need more than `most_rows` rows."""
         shown = yield from self._in_steady_order(shown.selecting([self._name]))
         rows: Rows = []
@@ -154,7 +158,7 @@ class _Page:
                 break
         return rows
 
-    def _rest(self, shown: ClassRequest, number: int) -> StageFlow[tuple[Rows, bool]]:
+    def _rest(self, shown: ClassRequest, number: int) -> _Flow[tuple[Rows, bool]]:
         """Return the page's rows after the `number` rows with a value, and True if that number has changed."""
         offset = self._request.offset
         start = number - 1 if number > offset else offset  # the last value shows that both responses agree
@@ -220,7 +224,7 @@ class _Page:
                 return bounded
         return filtered(request, has_any_value(self._name, sorted_by.data_type), self._definition)
 
-    def _lowest(self, shown: ClassRequest, most_rows: int | None) -> StageFlow[Rows | None]:
+    def _lowest(self, shown: ClassRequest, most_rows: int | None) -> _Flow[Rows | None]:
         """Return the rows that have a value, from the first one to the end of the page. `rows` explains None."""
         request = yield from self._first_request(shown)
         # The server drops expired objects from a response, so that only a second one shows where the values end.

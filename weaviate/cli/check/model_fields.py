@@ -91,21 +91,6 @@ class ModelCheck:
         kind = self._typed(source.scope_of(call), argument(call, 0, "class_name"))
         return None if kind is None else kind.__collection__
 
-    def property_name(self, scope: Scope, node: ast.expr) -> str | None:
-        """Return the server's name of a typed property such as `Article.word_count`, or None for other expressions."""
-        if not isinstance(node, ast.Attribute) or (kind := self._typed(scope, node.value)) is None:
-            return None
-        found = find_property(kind, node.attr)
-        return None if found is None else found.name
-
-    def required_names(self, source: ParsedFile, call: ast.Call) -> frozenset[str]:
-        """Return the server's names of the required properties, if the first argument of a call is a typed class."""
-        found = self._types.of(source.scope_of(call), argument(call, 0, "class_name"))
-        if not isinstance(found, Defined) or (kind := self._classes.typed(found.scope)) is None:
-            return frozenset()
-        properties = (find_property(kind, name) for name in self._classes.required(found.scope))
-        return frozenset(each.name for each in properties if each is not None)
-
     def _of_call(self, source: ParsedFile, call: ast.Call) -> Iterator[str]:
         name = last_name(call)
         yield from self._of_vectors(source, call)
