@@ -2,6 +2,7 @@
 
 import importlib
 import re
+from itertools import takewhile
 from pathlib import Path
 
 import pytest
@@ -53,6 +54,17 @@ def test_a_delete_reads_the_class_once(client, class_name, filter):
 
     assert [each.id for each in store.get_by_ids(["a", "b"])] == ["b"]
     assert requests.count(("GET", f"/v1/schema/{class_name}")) == 1, requests
+
+
+def test_a_write_reads_the_class_once_before_its_batch(client, class_name):
+    store = langchain.TypedVectorStore(client, class_name, EMBEDDING)
+    store.add_texts(["eels"], [{"page": 1}])
+
+    with recorded_requests() as requests:
+        store.add_texts(["salt"], [{"page": 2}])
+
+    before_batch = list(takewhile(lambda request: "batch" not in request[1].lower(), requests))
+    assert before_batch.count(("GET", f"/v1/schema/{class_name}")) == 1, requests
 
 
 @pytest.mark.parametrize(
