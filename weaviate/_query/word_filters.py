@@ -53,7 +53,7 @@ def only_stop_words(clause: JsonObject, owner: JsonObject, release: Release) -> 
     `owner` is the class that has the property. If it is {}, the default tokenization and stop words are assumed.
     """
     text = StopWords(clause, owner, frozenset(listed(clause["valueText"])))
-    return text if text.wordless(release) == text.values else None
+    return text if text.values <= text.wordless(release) else None
 
 
 @dataclass(frozen=True)
