@@ -123,7 +123,16 @@ def test_each_write_refuses_a_value_before_it_is_sent(client, shop, values, keyw
 
 @pytest.mark.parametrize(
     "values",
-    [{"title": 7}, {"price": "low"}, {"stock": 1.5}, {"listed": "today"}, {"maker": "acme"}, {"tags": "new"}],
+    [
+        {"title": 7},
+        {"price": "low"},
+        {"stock": 1.5},
+        {"listed": "today"},
+        {"maker": "acme"},
+        {"tags": "new"},
+        {"tags": ["new", None]},
+        {"parts": [{"beacon": "bulb"}]},
+    ],
     ids=repr,
 )
 def test_a_value_that_the_server_rejects_is_refused(client, shop, values):
@@ -133,6 +142,18 @@ def test_a_value_that_the_server_rejects_is_refused(client, shop, values):
         error = error_of(write, row, shop.Ware, uuid, vector=VECTOR)
 
         assert_is(error, WriteRefusedError, UnexpectedStatusCodeException)
+
+
+@pytest.mark.same_on_all_versions
+@pytest.mark.parametrize(
+    "values",
+    [{"title": None}, {"price": "low"}, {"price": ""}, {"listed": NAIVE}, {"parts": ["bulb"]}],
+    ids=repr,
+)
+def test_an_update_by_a_filter_refuses_a_value(client, shop, values):
+    error = error_of(client.batch.update_objects, shop.Ware, values, where=shop.Ware.uuid == LAMP)
+
+    assert_is(error, WriteRefusedError)
 
 
 @pytest.mark.since("1.30")

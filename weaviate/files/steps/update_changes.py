@@ -31,6 +31,7 @@ from weaviate._core.hints import did_you_mean
 from weaviate._core.objects import EXTRA_KEYS_ADVICE, ColumnVector, ExtraRow, vector_fields, vectors_of
 from weaviate._core.server_faults import harmed_by_blank_texts
 from weaviate._core.tokenization import has_blank_text
+from weaviate._core.value_errors import RefusedValueError
 from weaviate._given.computed_fields import computed_columns, takes_computed
 from weaviate._given.object_tenants import check_tenant, tenant_of
 from weaviate._given.typed_checks import check_declared
@@ -104,7 +105,9 @@ class Changes:
         others = {EXTRA_COLUMN, *reader.vector_columns.values()}
         for name, value in omit(read.part.rows[0], *others).items():
             if not (value is None or names.is_excluded(name) or reader.properties.get(name) in read.entries[0][0]):
-                raise ValueError(f"no property takes {value!r:.80} as {name}: correct it, or give None to remove one")
+                raise RefusedValueError(
+                    f"no property takes {value!r:.80} as {name}: correct it, or give None to remove one"
+                )
         return change
 
     def _of_row(self, read: ReadPart, position: int, item: Any) -> Change:
@@ -364,7 +367,7 @@ def _beacons(name: str, items: Any) -> list[JsonObject]:
     beacons = [item.get("beacon") if is_mapping(item) else item for item in items]
     for item, beacon in zip(items, beacons, strict=True):
         if not isinstance(beacon, str) or "://" not in beacon:
-            raise ValueError(
+            raise RefusedValueError(
                 f'the reference {item!r:.80} in {name} is not a beacon: give "weaviate://localhost/CLASS/UUID", '
                 "or leave the property out to keep its references"
             )
