@@ -2,7 +2,7 @@
 
 Needs the binary of a server, as the tests do. The server deletes nothing meanwhile, and each object has its own date.
 
-    python -m benchmarks.bench_expiry --version 1.37 --size 30000 --expired 0,300,15000
+    python -m benchmarks.bench_expiry --version 1.37 --size 30000 --expired 0,1,50
 """
 
 import argparse
@@ -47,11 +47,11 @@ SETTINGS = {"OBJECTS_TTL_DELETE_SCHEDULE": "@every 8760h", "PERSISTENCE_MEMTABLE
 
 
 def main() -> None:
-    """Print a table for each number of expired objects."""
+    """Print a table for each share of expired objects."""
     parser = argparse.ArgumentParser(description="Measure what the rule for expired objects costs.")
     parser.add_argument("--version", default=servers.NEWEST, help="the server's version, by default the newest")
     parser.add_argument("--size", type=int, default=30_000, help="the number of objects")
-    parser.add_argument("--expired", default="0,15000", help="numbers of expired objects, separated by commas")
+    parser.add_argument("--expired", default="0,1,50", help="percentages of expired objects, with commas")
     parser.add_argument("--range-index", action="store_true", help="set indexRangeFilters on the date")
     options = parser.parse_args()
     release = servers.release_for(options.version)
@@ -65,7 +65,8 @@ def main() -> None:
         first = datetime.now(UTC) + timedelta(days=1)
         store(client, options.size, first, has_range_index=options.range_index)
         model = typed_class(Path(folder))
-        for expired in map(int, options.expired.split(",")):
+        for percent in map(float, options.expired.split(",")):
+            expired = round(options.size * percent / 100)
             # The dates are an hour apart. A negative duration lets the first ones expire.
             border = first + timedelta(hours=expired - 0.5)
             seconds = int((datetime.now(UTC) - border).total_seconds())

@@ -1,7 +1,8 @@
 """Change one property of 100,000 objects on a real server, next to a loop of `update` of weaviate-client 4.
 
 Needs the binary of the newest server, as the tests do. Each run is a process of its own. Version 4 is given the uuids;
-`update_objects` has to find them by a filter, which its change makes them leave.
+`update_objects` has to find them by a filter, which its change makes them leave. Each process first updates a few
+objects of another class, so that the time has no loading of modules.
 
 To save time, the loop changes a tenth as many objects, in the same class. The ratio compares the time for one object.
 For another number of objects, run `python -m benchmarks.bench_update 20000`.
@@ -21,18 +22,22 @@ from weaviate.embedded import EmbeddedDB
 from weaviate.embedded.ports import free_ports
 
 OBJECTS = int(sys.argv[1]) if len(sys.argv) > 1 else 100_000
+WARM_UP = 20
 
 BY_FILTER = """
 import time, weaviate
 client = weaviate.Client("http://127.0.0.1:{port}")
-started = time.perf_counter(), time.process_time()
 live = {{"path": ["status"], "operator": "Equal", "valueText": "live"}}
+assert client.batch.update_objects("WarmUp", {{"status": "archived"}}, where=live).updated == {warm_up}
+started = time.perf_counter(), time.process_time()
 assert client.batch.update_objects("Article", {{"status": "archived"}}, where=live).updated == {objects}
 """
 LOOP = """
 import time, uuid, weaviate
 with weaviate.connect_to_local(port={port}, grpc_port={grpc_port}, skip_init_checks=True) as client:
-    articles = client.collections.get("Article")
+    articles, others = client.collections.get("Article"), client.collections.get("WarmUp")
+    for number in range({warm_up}):
+        others.data.update(uuid.uuid5(uuid.NAMESPACE_DNS, str(number)), {{"status": "archived"}})
     started = time.perf_counter(), time.process_time()
     for number in range({objects}):
         articles.data.update(uuid.uuid5(uuid.NAMESPACE_DNS, str(number)), {{"status": "archived"}})
@@ -64,9 +69,11 @@ def main() -> None:
         client = running.enter_context(weaviate.Client(database.url))
         for name, python, program, objects, size in runs:
             if size is not None:
-                fill(client, size)
+                fill(client, "Article", size)
+            fill(client, "WarmUp", WARM_UP)
             before = archived(client)
-            source = program.format(port=database.url.rpartition(":")[2], grpc_port=grpc_port, objects=objects)
+            port = database.url.rpartition(":")[2]
+            source = program.format(port=port, grpc_port=grpc_port, objects=objects, warm_up=WARM_UP)
             case = Case(name, [python, "-I", "-c", source + REPORT])
             case.run()
             assert archived(client) == before + objects
@@ -80,15 +87,15 @@ def main() -> None:
     print_table(header, rows, f"One property changed on Weaviate {release}, in seconds")
 
 
-def fill(client: weaviate.Client, objects: int) -> None:
+def fill(client: weaviate.Client, name: str, objects: int) -> None:
     """Store the objects to update, in a new class."""
-    client.schema.delete_class("Article")
-    client.schema.create_class({"class": "Article", "vectorIndexType": "flat"})
+    client.schema.delete_class(name)
+    client.schema.create_class({"class": name, "vectorIndexType": "flat"})
     rows = (
         {"id": uuid5(NAMESPACE_DNS, str(n)), "title": f"Article {n}", "status": "live", "vector": [n + 1.0] * 64}
         for n in range(objects)
     )
-    assert client.batch.import_objects(rows, "Article").stored == objects
+    assert client.batch.import_objects(rows, name).stored == objects
 
 
 def archived(client: weaviate.Client) -> int:

@@ -182,7 +182,7 @@ def main() -> None:
         page = with_costs(path.read_text("utf-8"), runs["repairs"])
         page = with_figures(page, runs["server"])
         page = with_pages(page, runs["pages"])
-        for name in runs.keys() & {"distant", "hybrid", "sorts"}:
+        for name in runs.keys() & {"distant", "everyday", "hybrid", "sorts"}:
             page = with_times(page, runs[name], name)
         path.write_text(page, "utf-8")
     for name in ("server", "distant"):

@@ -49,6 +49,15 @@ CHEAPEST = {
 }
 """Ascending pages, each with the boolean property that its filter asks for, and its offset."""
 FACETS = ("facets of a filter", "facets of a hybrid search at depth 500", "facets of a keyword search")
+EVERYDAY = (
+    "a count of a class",
+    "a list of 10 rows",
+    "a page with two conditions",
+    "a filtered vector search",
+    "a later page of a hybrid search",
+    "50 searches at once",
+)
+CASE_FIELDS = ["title", "product"]
 
 
 @dataclass
@@ -86,9 +95,15 @@ class Works:
         self.vectors = cycle([[chance.gauss(0, 1) for _ in range(DIMENSIONS)] for _ in range(BATCH_SIZE)])
         self.numbers = cycle(chance.sample(range(950, 990), 40))
         self.offsets = cycle(range(7))
+        self.products = cycle(f"Product {number}" for number in chance.sample(range(30), 30))
+        self.words = cycle(f"login word{number}" for number in chance.sample(range(5000), 100))
         self.reports = reports()
         self.running = running
         self.runner = running.enter_context(asyncio.Runner())
+
+    def short_vector(self) -> list[float]:
+        """Return the next vector for tickets and cases."""
+        return next(self.vectors)[:TICKET_DIMENSIONS]
 
     def connected(self, client: Any) -> Any:
         """Connect an asyncio client until the program ends."""
@@ -229,7 +244,7 @@ def _ours(shared: Works, url: str, name: str) -> dict[str, Callable[[], object]]
                 batch.add_data_object({"number": number}, "Imported", vector=next(shared.vectors))
 
     def last_page(depth: int) -> None:
-        vector = next(shared.vectors)[:TICKET_DIMENSIONS]
+        vector = shared.short_vector()
         query = client.query.get("Ticket", TICKET_FIELDS).with_hybrid("printer", 0.5, vector, depth=depth)
         _check_page(query.with_limit(PAGE_SIZE).with_offset(depth - PAGE_SIZE).do()["data"]["Get"]["Ticket"])
 
@@ -257,6 +272,7 @@ def _ours(shared: Works, url: str, name: str) -> dict[str, Callable[[], object]]
         **_our_new_clients(shared, partial(weaviate.Client, url), near),
         **_our_pages(client),
         **_our_facets(shared, client),
+        **_our_everyday_reads(shared, client, many),
     }
 
 
@@ -306,10 +322,39 @@ def _our_facets(shared: Works, client: Any) -> dict[str, Callable[[], object]]:
 
     clauses: tuple[Callable[[Any, Any], Any], ...] = (
         lambda query, case: query.with_where(case.status == "open"),
-        lambda query, _: query.with_hybrid("refund", 0.5, next(shared.vectors)[:TICKET_DIMENSIONS], depth=500),
+        lambda query, _: query.with_hybrid("refund", 0.5, shared.short_vector(), depth=500),
         lambda query, _: query.with_bm25("refund"),
     )
     return {name: partial(page, clause) for name, clause in zip(FACETS, clauses, strict=True)}
+
+
+def _our_everyday_reads(shared: Works, client: Any, many: Any) -> dict[str, Callable[[], object]]:
+    def cases(limit: int, client: Any = client) -> Any:
+        return client.query.get("Case", CASE_FIELDS).with_limit(limit)
+
+    def closed_of_product() -> dict[str, Any]:
+        values = {"product": next(shared.products), "status": "closed"}
+        operands = [{"path": [name], "operator": "Equal", "valueText": value} for name, value in values.items()]
+        return {"operator": "And", "operands": operands}
+
+    def near(limit: int, client: Any = client) -> Any:
+        return cases(limit, client).with_near_vector({"vector": shared.short_vector()})
+
+    def read_page(query: Any) -> None:
+        _check_page(query.do()["data"]["Get"]["Case"])
+
+    def hybrid() -> Any:
+        return cases(PAGE_SIZE).with_hybrid(next(shared.words), 0.5, shared.short_vector())
+
+    works: tuple[Callable[[], object], ...] = (
+        lambda: client.query.aggregate("Case").with_meta_count().do(),
+        lambda: cases(10).with_offset(next(shared.offsets)).do(),
+        lambda: read_page(cases(PAGE_SIZE).with_where(closed_of_product()).with_offset(PAGE_SIZE)),
+        lambda: read_page(near(PAGE_SIZE).with_where(closed_of_product())),
+        lambda: read_page(hybrid().with_offset(PAGE_SIZE)),
+        lambda: shared.at_once(lambda: near(10, many).do(), 50, 50),
+    )
+    return dict(zip(EVERYDAY, works, strict=True))
 
 
 def _our_new_clients(
@@ -354,7 +399,8 @@ def _version_4(shared: Works, url: str, grpc_port: int) -> dict[str, Callable[[]
         return shared.running.enter_context(weaviate.connect_to_custom(*address, **options))
 
     client = connect()
-    many = shared.connected(weaviate.use_async_with_custom(*address, **options)).collections.use("Article")
+    async_client = shared.connected(weaviate.use_async_with_custom(*address, **options))
+    many = async_client.collections.use("Article")
     articles, imported, notes = map(client.collections.use, ("Article", "Imported", "Note"))
     tickets = client.collections.use("Ticket")
     by_property = classes.query.Filter.by_property
@@ -372,7 +418,7 @@ def _version_4(shared: Works, url: str, grpc_port: int) -> dict[str, Callable[[]
             imported.data.insert_many(made)
 
     def last_page(depth: int) -> None:
-        vector = next(shared.vectors)[:TICKET_DIMENSIONS]
+        vector = shared.short_vector()
         found = tickets.query.hybrid("printer", alpha=0.5, vector=vector, limit=depth, return_properties=TICKET_FIELDS)
         _check_page(found.objects[depth - PAGE_SIZE :])
 
@@ -396,6 +442,7 @@ def _version_4(shared: Works, url: str, grpc_port: int) -> dict[str, Callable[[]
         **_new_clients_of_version_4(shared, connect, near),
         **_pages_of_version_4(client),
         **_facets_of_version_4(shared, client),
+        **_everyday_reads_of_version_4(shared, client, async_client),
     }
 
 
@@ -442,7 +489,7 @@ def _facets_of_version_4(shared: Works, client: Any) -> dict[str, Callable[[], o
         cases.aggregate.over_all(filters=is_open, **metrics)
 
     def by_hybrid() -> None:
-        search = {"query": "refund", "alpha": 0.5, "vector": next(shared.vectors)[:TICKET_DIMENSIONS]}
+        search = {"query": "refund", "alpha": 0.5, "vector": shared.short_vector()}
         _check_page(cases.query.hybrid(**search, limit=PAGE_SIZE).objects)
         cases.aggregate.hybrid(**search, object_limit=500, **metrics)
 
@@ -451,6 +498,32 @@ def _facets_of_version_4(shared: Works, client: Any) -> dict[str, Callable[[], o
         cases.aggregate.over_all(filters=query.Filter.by_property("title").equal("refund"), **metrics)
 
     return dict(zip(FACETS, (by_filter, by_hybrid, by_keyword), strict=True))
+
+
+def _everyday_reads_of_version_4(shared: Works, client: Any, many: Any) -> dict[str, Callable[[], object]]:
+    by_property = import_module("weaviate.classes").query.Filter.by_property
+    cases, async_cases = client.collections.use("Case"), many.collections.use("Case")
+    ten = {"limit": 10, "return_properties": CASE_FIELDS}
+    page = ten | {"limit": PAGE_SIZE}
+
+    def closed_of_product() -> Any:
+        return by_property("product").equal(next(shared.products)) & by_property("status").equal("closed")
+
+    def near() -> Any:
+        return cases.query.near_vector(shared.short_vector(), filters=closed_of_product(), **page)
+
+    def hybrid() -> Any:
+        return cases.query.hybrid(next(shared.words), alpha=0.5, vector=shared.short_vector(), offset=PAGE_SIZE, **page)
+
+    works: tuple[Callable[[], object], ...] = (
+        lambda: cases.aggregate.over_all(total_count=True),
+        lambda: cases.query.fetch_objects(offset=next(shared.offsets), **ten),
+        lambda: _check_page(cases.query.fetch_objects(filters=closed_of_product(), offset=PAGE_SIZE, **page).objects),
+        lambda: _check_page(near().objects),
+        lambda: _check_page(hybrid().objects),
+        lambda: shared.at_once(lambda: async_cases.query.near_vector(shared.short_vector(), **ten), 50, 50),
+    )
+    return dict(zip(EVERYDAY, works, strict=True))
 
 
 def _new_clients_of_version_4(
