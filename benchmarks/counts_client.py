@@ -30,7 +30,7 @@ NEWEST_FIRST = {"path": ["added"], "order": "desc"}
 VECTOR = [0.5, 20.5, 3.5]
 OFFERS = 100
 PAGE_SIZE = 20
-RUNS = 5
+RUNS = 3
 
 
 class Counts(NamedTuple):
