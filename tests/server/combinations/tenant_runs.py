@@ -79,7 +79,7 @@ async def _in_threads(coroutines):
 # Cached lookups
 
 CACHING_QUERIES = {
-    "sort": lambda query: query.with_sort({"path": ["rank"], "order": "asc"}),
+    "range": lambda query: query.with_where({"path": ["rank"], "operator": "LessThan", "valueInt": 9}).with_offset(0),
     "groups": lambda query: query.with_bm25("first").with_group_by(["see"], 2, 1),
     "late property": lambda query: query.with_where({"path": ["late"], "operator": "IsNull", "valueBoolean": True}),
 }

@@ -34,7 +34,7 @@ def test_each_tenant_sees_what_it_wrote_on_a_server(server, version, env, worker
 def test_a_lookup_is_cached_for_one_tenant():
     transport = DisguisedLocalMode()  # the client makes these lookups only for a real server
     with transport.client() as client:
-        check_cached_lookups(client, transport.requests, ["sort", "groups"])
+        check_cached_lookups(client, transport.requests, ["range", "groups"])
 
 
 @on_real_servers
