@@ -114,8 +114,10 @@ class AsyncImportRun(AsyncJobRun):
             if (earlier := self._bulk.earlier).is_due:
                 checking = checking_connection(self._connection)
                 level = self._engine.settings.consistency_level
+                sizer = self._engine.sizer
+                earlier.note_first_write(sizer.first_sent_at, sizer.last_seconds)
                 failed = [item.uuid for item in self._bulk.queue.failed if item.kind == "object"]
-                await checking.run(earlier.finish(checking, level, self._engine.sizer.last_seconds, failed))
+                await checking.run(earlier.finish(checking, level, sizer.last_seconds, failed))
             if missing:
                 await self._connection.run(self._bulk.delete_missing())
         except BaseException as error:

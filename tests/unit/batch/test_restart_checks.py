@@ -147,6 +147,17 @@ def test_only_a_long_import_pays_for_searches(server, clock, seconds, searches):
     assert len(server.searches()) == searches
 
 
+def test_the_time_before_the_first_write_makes_no_import_long(server, clock):
+    def slow_lookups(request):
+        if request.method == "GET":
+            clock.sleep(2)
+
+    server.fault = slow_lookups
+
+    assert server.client().batch.import_objects([{"vector": row["vector"]} for row in ROWS], "Note").stored == 30
+    assert server.searches() == []
+
+
 def test_a_long_import_whose_key_may_not_search_does_not_log_that_the_server_was_away(server, clock, caplog):
     caplog.set_level("INFO")
     after_a_long_batch(server, clock, refusing("POST", "/graphql"))

@@ -325,6 +325,7 @@ class Delivery:
         as_message = as_message and all(item.form.is_message for item in items)
         connection = self._limited_connection(self._until)
         started = connection.clock()
+        self._sizer.first_sent_at = min(self._sizer.first_sent_at, started)
         # Ask now, because a late write may land while the response is on its way.
         self._threatened = self._queue.late.threatened(chunk.items, started)
         self._late_objects |= {item: self._queue.late.overwriting(item, started) for item in self._threatened}

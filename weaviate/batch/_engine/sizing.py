@@ -89,6 +89,8 @@ class Sizer:
         self._safe_seconds = 0.0
         self.last_seconds = 0.0
         """The duration of the last request that succeeded."""
+        self.first_sent_at = math.inf
+        """The time at which the first request was sent."""
         self._latencies: dict[Kind, _Latency] = {"object": _Latency(), "reference": _Latency()}
         self._creation_time = settings.creation_time
         self._max_size = max(MAX_DYNAMIC_SIZE, size)

@@ -42,6 +42,10 @@ class EarlierRows:
         if cuts and may_have_vectors and not read.is_indexed and _may_replace(destination):
             cuts.watch(destination.class_name, destination.tenant, _stored_definition(destination))
 
+    def note_first_write(self, moment: float, request_seconds: float) -> None:
+        """Record when the first write was sent, which is never if `moment` is infinite."""
+        self._written.note_first_write(moment, request_seconds)
+
     def note_skipped(self, destination: Destination, uuids: list[str], *, has_vectors: bool) -> None:
         """Record the rows that are skipped, because their objects exist."""
         if uuids and (has_vectors or destination.plan.request.vector is not None or _may_get_vectors(destination)):
