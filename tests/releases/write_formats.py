@@ -33,6 +33,7 @@ COMMITS = {
     "0.23.0": "cb341286",
     "0.24.0": "c841c492",
     "0.25.0": "4430c3d1",
+    "0.26.0": "f099acea",
 }
 SCENES = [("new alias", ""), ("moved alias", "a"), ("refill", "a"), ("alias to class", "")]
 MOVED_ALIASES = [("moved alias", ""), ("moved alias", "a")]
@@ -111,6 +112,7 @@ SAMPLES = {
     "position-2": ("0.25.0", BOOKS + 'books["write_position"]()'),
     "embedded-key-1": ("0.25.0", EMBEDDED_KEY),
     "stores-1.tar.xz": ("0.25.0", STORE),
+    "stores-2.tar.xz": ("0.26.0", STORE),
     "checkpoints/0.3.0.tar.xz": ("0.3.0", interrupted(1)),
     "checkpoints/0.4.0.tar.xz": ("0.4.0", interrupted(3)),
     "checkpoints/0.6.0-vector.tar.xz": ("0.6.0", RENAMED_VECTOR),
