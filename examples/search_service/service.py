@@ -44,6 +44,7 @@ STATUSES: dict[type[Exception], HTTPStatus] = {
     exceptions.ObjectNotFoundError: HTTPStatus.NOT_FOUND,
     exceptions.TenantNotFoundError: HTTPStatus.NOT_FOUND,  # the first note of a customer creates the tenant
     exceptions.ObjectAlreadyExistsException: HTTPStatus.CONFLICT,
+    exceptions.QueryKeyError: HTTPStatus.UNPROCESSABLE_CONTENT,
     exceptions.QueryTypeError: HTTPStatus.UNPROCESSABLE_CONTENT,
     exceptions.QueryValueError: HTTPStatus.UNPROCESSABLE_CONTENT,
     exceptions.WriteRefusedError: HTTPStatus.UNPROCESSABLE_CONTENT,

@@ -8,6 +8,7 @@ import pytest
 
 from tests.support.definitions import declare
 from tests.support.tools import generated_module
+from weaviate import Client, Embed
 from weaviate.classes import any_of, with_extra_properties
 from weaviate.exceptions import (
     QueryTypeError,
@@ -156,6 +157,26 @@ def test_an_update_by_a_filter_refuses_a_value(client, shop, values):
     assert_is(error, WriteRefusedError)
 
 
+@pytest.mark.parametrize("name", ["no name", "id"])
+def test_a_key_that_is_no_name_for_a_property_is_refused(client, name):
+    error = error_of(client.data_object.create, {name: 1}, "Ware", vector=VECTOR)
+
+    assert_is(error, WriteRefusedError, UnexpectedStatusCodeException)
+
+
+def test_an_import_stores_the_rows_that_it_has_read_before_a_bad_value_of_a_query():
+    def rows():
+        yield from [{"title": "Desk"}, {"title": "Shelf"}]
+        any_of([])
+
+    with Client(":memory:", embed={"Ware": Embed(lambda texts: [VECTOR] * len(texts), "title")}) as client:
+        client.schema.create_class(WARE)
+        with pytest.raises(QueryValueError):
+            client.batch.import_objects(rows(), "Ware")
+
+        assert sorted(item["properties"]["title"] for item in client.data_object.iterate("Ware")) == ["Desk", "Shelf"]
+
+
 @pytest.mark.since("1.30")
 def test_a_vector_of_another_length_is_refused(client, shop):
     error = error_of(client.data_object.create, shop.Ware(title="Desk"), vector=[1.0, 2.0, 3.0])
@@ -179,6 +200,7 @@ def test_a_value_that_the_server_rejects_in_a_query_is_a_bad_value(client, shop)
         get(ware).with_where(ware.maker == "acme"),
         get(ware).with_near_vector([1.0, 2.0, 3.0]),
         get(ware).with_bm25(""),
+        get(ware).with_sort({"path": ["prize"], "order": "asc"}),
     ]
 
     for query in queries:

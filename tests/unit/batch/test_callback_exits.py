@@ -8,6 +8,7 @@ import traceback
 import pytest
 
 import weaviate
+from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
 
 ROWS = [{"number": number} for number in range(12)]
 
@@ -38,6 +39,15 @@ def by_an_import(batch):
 @pytest.mark.parametrize("error", [SystemExit, pytest.fail.Exception])
 def test_the_caller_gets_the_exception_of_any_worker(client, error, workers, write):
     client.batch.configure(batch_size=2, dynamic=False, num_workers=workers, callback=raising(error))
+
+    with pytest.raises(error, match="an object was rejected"):
+        write(client.batch)
+
+
+@pytest.mark.parametrize("write", [in_a_block, by_an_import])
+@pytest.mark.parametrize("error", [WriteRefusedError, WeaviateBaseError])
+def test_our_exception_in_a_callback_is_not_taken_for_a_failed_request(client, error, write):
+    client.batch.configure(batch_size=2, dynamic=False, raise_on_error=True, callback=raising(error))
 
     with pytest.raises(error, match="an object was rejected"):
         write(client.batch)

@@ -70,6 +70,7 @@ class Engine:
         """
         self.queue = ItemQueue(CutWrites(self.connection))
         self.errors: list[BaseException] = []
+        self._callback_errors: list[BaseException] = []
         self._pacer = Pacer()
         self._patience = self._new_block_patience()
         self._flushing = 0
@@ -203,7 +204,7 @@ class Engine:
         `hint` is appended to the message of a `WeaviateBaseError`.
         """
         with self.queue.changed:
-            errors, self.errors = self.errors, []
+            errors, self.errors, self._callback_errors = self.errors, [], []
         if not errors:
             return
         error = errors[0]
@@ -216,10 +217,11 @@ class Engine:
     def drop_request_errors(self) -> None:
         """Discard the collected errors of requests, when their items are reported as failed instead.
 
-        Errors that are not a `WeaviateBaseError`, such as those of a callback, are kept.
+        The errors of a callback are kept, and those that are not a `WeaviateBaseError`.
         """
         with self.queue.changed:
-            self.errors = [error for error in self.errors if not isinstance(error, WeaviateBaseError)]
+            kept = self._callback_errors
+            self.errors = [error for error in self.errors if error in kept or not isinstance(error, WeaviateBaseError)]
 
     def _add_errors(self, errors: Sequence[BaseException]) -> None:
         with self.queue.changed:
@@ -314,7 +316,9 @@ class Engine:
                 self._printed += len(results)
             return callback and callback(results)
         except Exception as error:  # noqa: BLE001 - raised by the next call
-            self._add_errors([error])
+            with self.queue.changed:
+                self.errors.append(error)
+                self._callback_errors.append(error)
             return None
 
 

@@ -17,7 +17,13 @@ from weaviate.batch._engine.thread_engine import ThreadEngine
 from weaviate.batch.results import ImportResult, UpdateResult
 from weaviate.connect.connection import Connection
 from weaviate.connect.flow import BackgroundThreads, Flow
-from weaviate.exceptions import WeaviateBaseError, WriteRefusedError
+from weaviate.exceptions import (
+    UnexpectedStatusCodeException,
+    WeaviateBaseError,
+    WeaviateGraphQLError,
+    WeaviateQueryError,
+    WriteRefusedError,
+)
 from weaviate.files.jobs.missing_objects import missing_objects_of
 from weaviate.files.jobs.waiting import ThreadWaiting, cleaning_up, reads_files
 from weaviate.files.options.import_request import UpdateArguments
@@ -288,6 +294,8 @@ def _is_input_error(error: BaseException) -> bool:
 
     After an input error, the rows that were already read can still be stored.
     """
+    if isinstance(error, UnexpectedStatusCodeException | WeaviateGraphQLError):
+        return False
     if isinstance(error, WeaviateBaseError):
-        return isinstance(error, WriteRefusedError)
+        return isinstance(error, WriteRefusedError | WeaviateQueryError)
     return isinstance(error, Exception)

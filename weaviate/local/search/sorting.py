@@ -46,7 +46,10 @@ def _key_of(collection: Collection, path: Sequence[str]) -> Callable[[StoredObje
     name = path[0]
     if name in METADATA:
         return METADATA[name]
-    definition = collection.require_property(name.partition(".")[0])
+    try:
+        definition = collection.require_property(name.partition(".")[0])
+    except Refusal as error:
+        raise Refusal(f"invalid 'sort' parameter: {error}") from None
     base = base_type_of(definition)
     if is_reference(definition) or base == "uuid":
         raise Refusal(f"can't sort by '{definition['name']}': its data type is {data_type_of(definition)}")
