@@ -193,6 +193,19 @@ def test_the_pages_of_a_hybrid_search_have_each_equal_text_once(client, tickets,
 
 
 @pytest.mark.same_on_all_versions
+@pytest.mark.parametrize("size", [1, 2, 4])
+def test_the_pages_of_a_hybrid_search_agree_if_the_typed_class_wrongly_declares_a_field(client, tickets, size):
+    properties = [prop("n", "int"), prop("state", "text", tokenization="field"), prop("body", "text")]
+    model = typed({"class": tickets.__name__, "properties": properties})
+    query = client.query.get(model).with_where(model.state == "Active")
+    query.copy().do()  # shows the client that the server splits the text
+
+    pages = in_pages(query.with_hybrid("sea", alpha=0.3, vector=[1, 0]), size)
+
+    assert sorted(pages) == [*range(6)]
+
+
+@pytest.mark.same_on_all_versions
 @pytest.mark.parametrize("depth", [3, 7], ids=["only equal texts", "another text"])
 def test_the_total_and_the_metrics_of_a_hybrid_search_cover_its_pages(client, tickets, depth):
     where, total = tickets.state == "Active", tickets.n.agg.sum
