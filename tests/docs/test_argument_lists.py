@@ -9,6 +9,7 @@ from operator import attrgetter
 import pytest
 
 import weaviate
+from weaviate._core.arguments import REQUIRED
 from weaviate.classes.expressions import Comparable, ListExpression
 from weaviate.classes.queries import TypedGet
 from weaviate.classes.relations import ReferenceExpression
@@ -61,7 +62,7 @@ def assert_arguments_are_explained(method):
     assert sorted(name for name, _ in entries) == sorted(defaults)
     for name, text in entries:
         default = defaults[name]
-        if default is inspect.Parameter.empty:
+        if default is inspect.Parameter.empty or default is REQUIRED:
             assert "Default:" not in text, name
         elif default is None or default is ...:  # the entry says what happens without the argument
             assert "Default: " in text, name
