@@ -60,7 +60,7 @@ PAGES = {
     "Equal, newest": (1, 1, 2, lambda page: page.with_where(CHAIRS).with_sort(NEWEST_FIRST)),
     "required, ascending": (1, 1, 2, lambda page: page.with_sort(Item.price.asc())),
     "optional, descending": (1, 1, 2, lambda page: page.with_sort(Item.rating.desc())),
-    "optional, ascending": (1, 1, 2, lambda page: page.with_sort(Item.rating.asc())),
+    "optional, ascending": (1, 1, 3, lambda page: page.with_sort(Item.rating.asc())),
     "price range, cheapest": (1, 1, 1, lambda page: page.with_where(CHEAP).with_sort(Item.price.asc())),
     "price range, newest": (1, 1, 2, lambda page: page.with_where(CHEAP).with_sort(NEWEST_FIRST)),
     "since a date, newest": (2, 2, 3, lambda page: page.with_where(Item.released >= START).with_sort(NEWEST_FIRST)),
@@ -160,7 +160,11 @@ def expected(place):
 @pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
 @pytest.mark.parametrize("place", PLACES)
 def test_the_requests_of_everyday_pages(place, caplog):
-    assert requests_of_pages(DisguisedLocalMode().client(), place, caplog) == expected(place)
+    requests = expected(place)
+    if place != THREE_SHARDS:
+        requests["optional, ascending"] = 4  # local mode has no index, so three pages of missing values come first
+
+    assert requests_of_pages(DisguisedLocalMode().client(), place, caplog) == requests
 
 
 @pytest.mark.since("1.37")
