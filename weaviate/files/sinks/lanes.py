@@ -272,7 +272,7 @@ class Lanes:
                 flow = self._patches.check(change) if arguments.dry_run else self._patches.apply(change, placeholders)
                 is_created = yield from self._connection.steps(flow)
             except WeaviateBaseError as error:
-                if isinstance(error, WriteRefusedError) and not isinstance(error, UnexpectedStatusCodeException):
+                if _is_refused_by_client(error):
                     return Failure(error, 0, stored=False)
                 is_doubtful |= may_be_stored(error) or bool(placeholders)
                 if may_land_late(error, self._connection.clock() - started) and not arguments.dry_run:
@@ -364,3 +364,8 @@ class Lanes:
         self.halt()
         self.error = error
         self._patience.give_up()
+
+
+def _is_refused_by_client(error: WeaviateBaseError) -> bool:
+    """Return True if the client has refused a write. A value that the server rejects raises the same class."""
+    return isinstance(error, WriteRefusedError) and not isinstance(error, UnexpectedStatusCodeException)
