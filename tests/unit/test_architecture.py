@@ -49,6 +49,7 @@ def test_no_modules_import_each_other_in_a_circle():
 def test_annotations_make_no_new_circle():
     known = {
         "weaviate.classes.record",  # `Model.additional` gives models
+        "weaviate.exceptions",  # an error carries the result of an import, and the checks of arguments raise errors
     }
     modules = [
         module

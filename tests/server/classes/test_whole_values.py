@@ -181,13 +181,21 @@ def in_pages(query, size):
     return [hit.n for offset in range(0, 8, size) for hit in query.copy().with_limit(size).with_offset(offset).do()]
 
 
+@pytest.mark.since("1.30")
+@pytest.mark.parametrize("depth", [None, 7], ids=["no depth", "a depth"])
+def test_a_further_candidate_changes_the_order_of_the_tickets(client, tickets, depth):
+    query = client.query.get(tickets).with_hybrid("sea", alpha=0.3, vector=[1, 0], depth=depth)
+
+    among_others = in_pages(query.copy().with_where(tickets.n >= 0), 8)[:6]
+
+    assert among_others != in_pages(query.copy().with_where(tickets.n < 6), 8)
+
+
 @pytest.mark.same_on_all_versions
 @pytest.mark.parametrize("size", [1, 2, 4])
 @pytest.mark.parametrize("depth", [None, 7], ids=["no depth", "a depth"])
 def test_the_pages_of_a_hybrid_search_have_each_equal_text_once(client, tickets, depth, size):
     query = client.query.get(tickets).with_hybrid("sea", alpha=0.3, vector=[1, 0], depth=depth)
-    among_others = in_pages(query.copy().with_where(tickets.n >= 0), 8)[:6]
-    assert among_others != in_pages(query.copy().with_where(tickets.n < 6), 8)
 
     assert sorted(in_pages(query.with_where(tickets.state == "Active"), size)) == [*range(6)]
 

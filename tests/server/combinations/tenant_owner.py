@@ -228,7 +228,7 @@ class Owner:
     async def do_sort(self):
         cards = await done(self.get().with_sort(self.model.rank.asc()).with_limit(3).do())
         self.check_cards(cards, {str(card.uuid) for card in cards})
-        ranks = sorted((row["rank"] for row in self.rows.values()), key=lambda rank: (rank is not None, rank))
+        ranks = sorted((row["rank"] for row in self.rows.values()), key=lambda rank: (rank is None, rank))
         check("ranks", [card.rank for card in cards], ranks[:3])
 
     async def do_search(self):

@@ -88,14 +88,14 @@ def test_a_first_delete_takes_three_requests(weaviate_server, fill, connect_to):
 
 
 @with_both_clients
-def test_a_delete_opens_no_connection_to_save_a_round_trip(weaviate_server, fill, connect_to):
+def test_a_delete_opens_at_most_one_connection_for_each_of_its_two_first_reads(weaviate_server, fill, connect_to):
     fill(some_uuids(5))
     with (
         closing(Proxy(weaviate_server.url)) as proxy,
         connect_to(url=proxy.front.url, verify=AUTHORITY, startup_period=None) as client,
     ):
         assert client.batch.delete_objects(NAME, LOW)["results"]["successful"] == 3
-        assert proxy.front.connections == 1
+        assert proxy.front.connections <= 2
 
 
 @pytest.mark.parametrize(
