@@ -3,7 +3,7 @@
 from tests.support.pages import blocks
 from tests.support.paths import ROOT
 
-GUIDE = ROOT / "docs" / "guides" / "batch.md"
+GUIDE = ROOT / "docs" / "guides" / "import.md"
 
 # The real package needs torch. As there, `encode` has overloads, and the first does not fit a list of texts.
 SENTENCE_TRANSFORMERS = """\

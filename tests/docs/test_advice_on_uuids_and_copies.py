@@ -70,7 +70,7 @@ def test_a_copy_by_create_has_the_vector_that_was_read(client, library):
 
 def test_the_advised_key_keeps_the_rows_of_both_sources_and_a_repeated_import_adds_none(client, library):
     for _ in range(2):
-        exec(example("guides/batch.md", "def import_source"), {"client": client, "Article": library.Article})
+        exec(example("guides/import.md", "def import_source"), {"client": client, "Article": library.Article})
 
     assert titles(client) == ["Coral", "Kelp"]
 
@@ -87,7 +87,7 @@ def test_a_plain_id_stops_the_second_source(client):
 @pytest.mark.parametrize("name", ["Project_42", "users_notes"])
 @pytest.mark.usefixtures("library")
 def test_the_advised_uuid_finds_an_imported_key_under_a_name_from_run_time(client, name):
-    [advice] = re.findall(r"`(generate_uuid5\(key, .*?)`", (ROOT / "docs/guides/open-keys-and-names.md").read_text())
+    [advice] = re.findall(r"`(generate_uuid5\(key, .*?)`", (ROOT / "docs/recipes/open-keys-and-names.md").read_text())
     passages = importlib.import_module("passages")
     project = with_class_name(passages.Passage, name)
     client.schema.ensure(project)

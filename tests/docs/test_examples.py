@@ -35,7 +35,7 @@ from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.get import GetBuilder
 
 GUIDES = sorted(ROOT.glob("docs/guides/*.md"))
-KEYS_AND_NAMES = ROOT / "docs" / "guides" / "open-keys-and-names.md"
+KEYS_AND_NAMES = ROOT / "docs" / "recipes" / "open-keys-and-names.md"
 EXAMPLES = sorted((ROOT / "examples").glob("*.py"))
 MODULES = sorted(path for path in (ROOT / "weaviate").rglob("*.py") if ">>> " in path.read_text())
 

@@ -56,7 +56,7 @@ def test_each_link_leads_to_a_file_and_its_heading():
 def test_each_page_that_a_message_or_a_docstring_names_exists(source):
     named = pages_named_in(source)
 
-    assert {"cheat-sheet.md", "reference/server-faults.md"} <= named
+    assert {"cheat-sheet.md", "reference/server-bugs.md"} <= named
     assert [page for page in named if not (MANUAL / page).is_file()] == []
 
 

@@ -8,7 +8,7 @@ from tests.support.pages import blocks, shown_output
 from tests.support.paths import ROOT
 from tests.support.tools import generated_module
 
-PAGE = ROOT / "docs" / "reference" / "typed-class-rules.md"
+PAGE = ROOT / "docs" / "reference" / "typed-classes.md"
 NAME = {"name": "name", "dataType": ["text"]}
 CLASSES = [
     {"class": "Person", "properties": [NAME]},

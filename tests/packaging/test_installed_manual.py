@@ -142,7 +142,7 @@ def test_each_page_that_a_message_or_a_docstring_names_is_installed(installation
 
     named = pages_named_in(sources)
 
-    assert {"cheat-sheet.md", "reference/server-faults.md"} <= named
+    assert {"cheat-sheet.md", "reference/server-bugs.md"} <= named
     assert [page for page in named if not (installation.manual / page).is_file()] == []
 
 

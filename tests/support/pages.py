@@ -80,7 +80,7 @@ def create_classes_of_the_guides(client, passages_schema=PASSAGES_SCHEMA):
 
 def write_memories(folder):
     """Generate the module of the guide to expiry. It is not part of `library`, which needs no setting of a server."""
-    [(_, schema)] = blocks(ROOT / "docs" / "guides" / "expiry.md", ("json",))
+    [(_, schema)] = blocks(ROOT / "docs" / "operations" / "expiry.md", ("json",))
     (folder / "memories.json").write_text("\n".join(schema))
     codegen(["classes", "--strict", f"--schema={folder}/memories.json", f"--out={folder}/memories.py"])
 

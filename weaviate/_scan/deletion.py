@@ -660,7 +660,7 @@ def _may_be_cut_off() -> Flow[bool]:
     """Return True unless the node says that it is ready.
 
     A node that is cut off from its cluster has no leader, and is not ready. It takes its own replica for a quorum
-    (see docs/reference/server-faults.md), so a message would delete objects by their stale values. The REST API is
+    (see docs/reference/server-bugs.md), so a message would delete objects by their stale values. The REST API is
     safe, because it fails without a leader.
 
     A node also seems cut off for a few seconds during an election, and behind a proxy that hides its `ready` path.

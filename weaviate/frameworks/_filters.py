@@ -1,6 +1,6 @@
 """The filter that all three stores translate theirs into, and `matches`, which defines what it means.
 
-`matches` judges the metadata as it was given. docs/reference/store-rules.md has its rules in words.
+`matches` judges the metadata as it was given. docs/reference/stores.md has its rules in words.
 """
 
 import json

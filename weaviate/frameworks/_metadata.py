@@ -1,4 +1,4 @@
-"""Store, read, filter and count the metadata of any loader. docs/guides/open-keys-and-names.md explains it.
+"""Store, read, filter and count the metadata of any loader. docs/recipes/open-keys-and-names.md explains it.
 
 The stores for frameworks use this module, and projects copy it as `metadata.py`. So it imports only public names.
 The names and values of the properties are a stored format: after a change, filters miss the objects that exist.

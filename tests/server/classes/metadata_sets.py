@@ -109,7 +109,7 @@ WRITES = CREATING_WRITES | CHANGING_WRITES
 
 
 def is_stored_as_given(stored, given, *, is_new_key=False):
-    """reference/typed-class-rules.md: a date can come back in another spelling, and so can a text that looks like a uuid."""
+    """reference/typed-classes.md: a date can come back in another spelling, and so can a text that looks like a uuid."""
     if isinstance(stored, dict) and isinstance(given, dict):
         return stored.keys() == given.keys() and all(
             is_stored_as_given(stored[key], given[key], is_new_key=is_new_key or key.startswith("new_"))
@@ -127,7 +127,7 @@ def is_stored_as_given(stored, given, *, is_new_key=False):
 
 
 def over_graphql(values):
-    """server-faults.md: an int beyond 32 bits is None in a list, and missing in a nested object."""
+    """server-bugs.md: an int beyond 32 bits is None in a list, and missing in a nested object."""
 
     def without_large_size(nested):
         return {name: value for name, value in nested.items() if not (name == "size" and value in LARGE_INTS)}

@@ -1,6 +1,6 @@
 """A module that is older than the schema, crossed with each data type, each read, and each way to write back.
 
-"A module that is older than the schema" in docs/reference/typed-class-rules.md states the rule. Each case makes the
+"A module that is older than the schema" in docs/reference/typed-classes.md states the rule. Each case makes the
 same edit to a typed object and to plain values, and compares what is stored with those.
 """
 

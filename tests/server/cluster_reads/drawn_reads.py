@@ -44,7 +44,7 @@ COMPUTE = {
     "percentageTrue": statistics.fmean,
 }
 
-# The limits that docs/reference/server-faults.md names. The first two are errors, and the last one is silent.
+# The limits that docs/reference/server-bugs.md names. The first two are errors, and the last one is silent.
 REMOTE_METRIC = "limit: a median, a mode or a count of dates on another node"
 REMOTE_HITS = "limit: coordinates, phone numbers or references in the hits of one remote shard"
 GROUPS_WITHIN_DISTANCE = "limit: groups of several shards with a limit and a distance"

@@ -17,7 +17,7 @@ MOST_OBJECTS = 3000
 
 
 def recipe():
-    (code,) = (code for _, code in blocks(ROOT / "docs/reference/server-faults.md") if "def reindex" in code[0])
+    (code,) = (code for _, code in blocks(ROOT / "docs/reference/server-bugs.md") if "def reindex" in code[0])
     names = {}
     exec("\n".join(code), names)
     return names["reindex"]

@@ -187,7 +187,7 @@ def test_the_index_that_the_manual_adds_is_there_for_the_next_sort(client, make_
     client.batch.import_objects([{"title": "Lamp", "price": price} for price in (3.5, None, 1.5)], name)
     cheapest = client.query.get(name, ["title", "price"]).with_sort({"path": ["price"], "order": "asc"})
     before = rows(cheapest)
-    (lines,) = (code for _, code in blocks(ROOT / "docs/reference/server-faults.md") if "schema.apply" in code[-1])
+    (lines,) = (code for _, code in blocks(ROOT / "docs/reference/server-bugs.md") if "schema.apply" in code[-1])
 
     _, _, change = "\n".join(lines).split("\n\n", 2)  # after the import and the set-up
     exec(change.replace("Offer", name), {"client": client})
