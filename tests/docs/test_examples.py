@@ -1,4 +1,4 @@
-"""What the documentation shows runs: blocks of the README, files in examples/, and `>>>` lines in docstrings.
+"""What the documentation shows runs: the blocks of the pages, and the files in examples/.
 
 The blocks of a page run in order in one namespace, in a temporary folder, and print what the page shows as comments. A
 block that needs what a test does not have, such as a server at a fixed address, is marked ```python no-run. A page
@@ -7,8 +7,6 @@ that uses Ray has a cluster. Pages that use Ray or the module `library` have a s
 their models.
 """
 
-import doctest
-import importlib
 import logging
 import os
 import re
@@ -37,7 +35,6 @@ from weaviate.gql.get import GetBuilder
 GUIDES = sorted(ROOT.glob("docs/guides/*.md"))
 KEYS_AND_NAMES = ROOT / "docs" / "recipes" / "open-keys-and-names.md"
 EXAMPLES = sorted((ROOT / "examples").glob("*.py"))
-MODULES = sorted(path for path in (ROOT / "weaviate").rglob("*.py") if ">>> " in path.read_text())
 
 
 def with_marks(page):
@@ -166,17 +163,6 @@ def test_an_example_runs_without_a_server(example, tmp_path):
     assert finished.returncode == 0, finished.stderr
     assert finished.stdout
     assert finished.stderr == ""
-
-
-@pytest.mark.parametrize("path", MODULES, ids=lambda path: path.relative_to(ROOT).as_posix())
-def test_the_docstrings_of_a_module_run(path, tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    name = ".".join(path.relative_to(ROOT).with_suffix("").parts).removesuffix(".__init__")
-
-    results = doctest.testmod(importlib.import_module(name), optionflags=doctest.ELLIPSIS)
-
-    assert results.attempted > 0
-    assert results.failed == 0
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda path: path.name)

@@ -85,6 +85,7 @@ class Permissions:
     servers read a name as a regular expression. An empty name or None raises an error, because servers would treat
     both as "*". Only `nodes` accepts None. A text in braces is a wildcard too, so granting such a name raises.
 
+    >>> from weaviate.rbac import Permissions
     >>> Permissions.data("Note", tenant="anna", read=True)
     [Permission(action='read_data', class_name='Note', tenant='anna')]
     """
