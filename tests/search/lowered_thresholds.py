@@ -36,7 +36,7 @@ LOWERED = FOR_TEXTS | {
     "weaviate._core.server_faults.GEO_MATCHES": 10,
     "weaviate._query.look_ups._SLOW_WARNING_THRESHOLD": 50,
     # Jobs take several pages, and check ranges in the client.
-    "weaviate._query.stages.QueryApi._uuids_at_once": 20,
+    "weaviate._query.query_api.QueryApi._uuids_at_once": 20,
     "weaviate._scan.object_reader._UUIDS_PER_PAGE": 20,
     "weaviate._query.match_finder._SAMPLE": 20,
     "weaviate._query.match_finder._OBJECT_COST": 0,

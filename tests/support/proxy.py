@@ -6,7 +6,7 @@ from types import SimpleNamespace
 from urllib.parse import quote
 
 from tests.support.stand_ins import Clock, ScriptedLocalMode, answer, connection_over
-from weaviate._query.stages import QueryApi
+from weaviate._query.query_api import QueryApi
 from weaviate.batch import Batch
 from weaviate.config import Retry
 from weaviate.connect.transport import Response, connection_error

@@ -29,7 +29,7 @@ from weaviate._core.definitions import (
 )
 from weaviate._core.objects import vectors_of
 from weaviate._query.conditions import by_uuids, condition
-from weaviate._query.stages import QueryApi
+from weaviate._query.query_api import QueryApi
 from weaviate._server.error_texts import lower_limit
 from weaviate._server.objects import get_object
 from weaviate.connect.base_connection import BaseConnection

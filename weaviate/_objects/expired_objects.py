@@ -93,7 +93,7 @@ class ExpiringClass:
 
     def shown(self, uuids: Sequence[str]) -> Flow[set[str]]:
         """Return the `uuids` that a query finds. The server decides by its own clock and its current duration."""
-        from weaviate._query.stages import QueryApi  # most calls need no graphql-core
+        from weaviate._query.query_api import QueryApi  # most calls need no graphql-core
 
         dates = yield from self.dates()
         return (yield from QueryApi(self.connection).among(self._name, self.tenant, uuids, selected=dates))

@@ -116,7 +116,7 @@ class TenantPager(Pager):
             return uuids
         # Queries drop expired objects after the limit is applied, so an empty page may not be the end. Counts include
         # expired objects, so raise the limit until a uuid appears or the limit reaches the count.
-        from weaviate._query.stages import QueryApi
+        from weaviate._query.query_api import QueryApi
 
         where = {"path": ["id"], "operator": "GreaterThan", "valueText": after} if after else None
         rest = yield from QueryApi(self._connection).count(self.class_name, self.tenant, where, as_written=True)
@@ -144,7 +144,7 @@ def _find_uuids(
 ) -> Flow[list[str]]:
     """Return the uuids of a page. With the `__expiring__` of a typed class, the page is filled with living objects."""
     from weaviate._query.look_ups import uuids_of  # other lists need no graphql-core
-    from weaviate._query.stages import QueryApi
+    from weaviate._query.query_api import QueryApi
     from weaviate.gql.get import GetQuery
 
     name = arguments["class"]

@@ -1,4 +1,4 @@
-"""The interface of `stages.QueryApi` for a reader of many pages. A stage can use such a reader too."""
+"""The interface of `query_api.QueryApi` for a reader of many pages. A stage can use such a reader too."""
 
 from collections.abc import Sequence
 from typing import Any, NamedTuple, Protocol

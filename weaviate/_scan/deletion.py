@@ -99,7 +99,7 @@ class Deletion:
         """
         from weaviate._query.exact_texts import NeedsListError, TextCheck
         from weaviate._query.match_finder import TextReader
-        from weaviate._query.stages import QueryApi
+        from weaviate._query.query_api import QueryApi
         from weaviate.gql.where import rest_where  # imports of objects need no graphql-core
 
         check_type(dry_run, bool, "dry_run")
@@ -147,7 +147,7 @@ class Deletion:
 
     def _with_all_matches(self, preview: JsonObject) -> Flow[JsonObject]:
         """Return the response of a dry run with the number of all matches, in place of the server's capped one."""
-        from weaviate._query.stages import QueryApi
+        from weaviate._query.query_api import QueryApi
 
         capped = count_of(preview, "matches")
         try:
@@ -369,7 +369,7 @@ class Deletion:
         first, and delete them by uuid. `among` restricts the filter to the objects with these uuids.
         """
         from weaviate._query.conditions import no_object
-        from weaviate._query.stages import QueryApi
+        from weaviate._query.query_api import QueryApi
         from weaviate._query.word_filters import word_clauses
         from weaviate._scan.dry_runs import class_on_node
         from weaviate.gql.where import rest_where

@@ -12,7 +12,7 @@ from weaviate._core.arguments import count_text
 from weaviate._core.definitions import expiry_filter, has_tenants, section
 from weaviate._objects.tenant_list import get_each
 from weaviate._query.conditions import conditions, has_doubtful_index, listed
-from weaviate._query.stages import QueryApi
+from weaviate._query.query_api import QueryApi
 from weaviate._scan.reconciliation import matches_on_replicas
 from weaviate._server.catalog import Catalog
 from weaviate._server.replicas import ComparisonRefusedError

@@ -9,7 +9,7 @@ from weaviate._core.arguments import count_text
 from weaviate._core.definitions import has_tenants, replication_factor
 from weaviate._core.uuids import uuid_text
 from weaviate._query.conditions import conditions
-from weaviate._query.stages import QueryApi
+from weaviate._query.query_api import QueryApi
 from weaviate._query.uuid_lists import in_parts
 from weaviate._scan.dry_runs import fits_class, may_avoid_leader, try_dry_run
 from weaviate._server import replicas

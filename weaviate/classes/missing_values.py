@@ -11,7 +11,7 @@ from typing import Any
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import data_type_of, has_any_index, properties_by_name
 from weaviate._query.conditions import VALUE_KEYS, has_any_value
-from weaviate._query.stages import QueryApi
+from weaviate._query.query_api import QueryApi
 from weaviate._server.objects import Pager
 from weaviate._server.schema_calls import active_tenants
 from weaviate.connect.connection import BaseConnection

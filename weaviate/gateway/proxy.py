@@ -20,9 +20,9 @@ from graphql import GraphQLError
 from weaviate._core.arguments import release_numbers
 from weaviate._query.api_choice import answer_by_messages
 from weaviate._query.class_request import merged_roots
+from weaviate._query.query_api import QueryApi
 from weaviate._query.search_depth import answer_with_depth, depth_searches
 from weaviate._query.staged_query import INVALID_QUERY, QueryContext, StagedQuery, run_stages
-from weaviate._query.stages import QueryApi
 from weaviate._query.workarounds.whole_repairs import compare_safely, has_safe_read_repair
 from weaviate._server.catalog import Catalog, read_meta
 from weaviate._server.error_texts import graphql_refusal

@@ -9,7 +9,7 @@ from weaviate._core.definitions import has_any_index, has_tenants, properties_by
 from weaviate._core.server_faults import NO_TIME_TO_LIVE
 from weaviate._core.time_to_live import TimeToLive
 from weaviate._query.conditions import combined
-from weaviate._query.stages import QueryApi
+from weaviate._query.query_api import QueryApi
 from weaviate._server import schema_calls
 from weaviate._server.catalog import Inventory, read_meta
 from weaviate.connect.connection import BaseConnection

@@ -11,7 +11,7 @@ import pytest
 from tests.support.messages import reply_with
 from tests.support.stand_ins import Clock, answer, connection_over
 from tests.unit.connect.login_world import WEAVIATE, World
-from weaviate._query.stages import QueryApi
+from weaviate._query.query_api import QueryApi
 from weaviate.auth import AuthClientPassword
 from weaviate.config import Config, Retry
 from weaviate.connect.transport import Response, request_error

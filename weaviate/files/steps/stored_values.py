@@ -22,7 +22,7 @@ from weaviate._core.objects import without_nulls
 from weaviate._objects.arrow_columns import ArrowColumns
 from weaviate._objects.object_messages import search_objects
 from weaviate._query.all_properties import selection_of
-from weaviate._query.stages import QueryApi
+from weaviate._query.query_api import QueryApi
 from weaviate.connect.flow import Flow, concurrently
 from weaviate.connect.message_api import RefusedCall
 from weaviate.exceptions import WeaviateBaseError

@@ -45,7 +45,7 @@ from weaviate.files.steps.destination import Destination
 from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
-    from weaviate._query.stages import QueryApi
+    from weaviate._query.query_api import QueryApi
 
 _UUIDS_PER_QUERY = 1000
 _KEYS_PER_QUERY = 100
@@ -363,6 +363,6 @@ class UuidLookUp:
 
     @cached_property
     def _queries(self) -> QueryApi:
-        from weaviate._query.stages import QueryApi  # other imports need no graphql-core
+        from weaviate._query.query_api import QueryApi  # other imports need no graphql-core
 
         return QueryApi(self._connection)
