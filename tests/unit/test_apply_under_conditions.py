@@ -84,7 +84,7 @@ def _waits_take_no_time(monkeypatch):
     monkeypatch.setitem(weaviate.connect.Connection.__init__.__kwdefaults__, "sleep", lambda _: None)
     monkeypatch.setattr("weaviate._server.shard_check._TRUSTED_SECONDS", 600)  # the same requests on a slow machine
     monkeypatch.setattr("weaviate._server.shard_check._LATE_SECONDS", 600)
-    monkeypatch.setattr("weaviate.migration.run_lease._HEARTBEAT_SECONDS", 600)
+    monkeypatch.setattr("weaviate.migration.jobs.run_lease._HEARTBEAT_SECONDS", 600)
     monkeypatch.setattr("weaviate.migration.checkpoints._RECENT_SECONDS", 600)
 
 

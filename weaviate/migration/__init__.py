@@ -1,8 +1,7 @@
 """Schema changes that keep the data: `client.schema.ensure`, `client.schema.diff` and `client.schema.apply`.
 
-`planning` compares a wanted schema with the server's schema and returns a plan. `plan_execution` carries the plan out.
-`consent` stops a plan that would harm stored objects unasked. Every delete is in `gate`. `additions` makes only the
-changes that a worker may make at its start.
+`plan` compares a wanted schema with the server's schema, `jobs` carries the plan out, and `steps` changes each class.
+Every delete is in `gate`. docs/development/architecture.md has a picture of the steps.
 
 If the server can't make a change in place, the class is replaced. The modules use these terms for that:
 

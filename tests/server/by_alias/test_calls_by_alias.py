@@ -46,7 +46,7 @@ def url(url_with, vectorizer):
 
 @pytest.fixture
 def admin(url, monkeypatch):
-    monkeypatch.setattr("weaviate.migration.class_replacement._WATCH_SECONDS", 0.0)  # nobody else writes
+    monkeypatch.setattr("weaviate.migration.steps.class_replacement._WATCH_SECONDS", 0.0)  # nobody else writes
     with weaviate.Client(url) as admin:
         yield admin
 
@@ -132,7 +132,7 @@ def test_a_classification_and_another_alias_need_the_name_of_the_class(admin):
 @pytest.mark.since("1.32", usually=["1.37"])
 @pytest.mark.parametrize("delayed", ["request", "response"])
 def test_a_reference_is_stored_once_if_a_migration_overtakes_it(admin, transport, back_end, delayed, monkeypatch):
-    monkeypatch.setattr("weaviate.migration.kept_class._TIMEOUT_SECONDS", 0)  # the held request outlasts the wait
+    monkeypatch.setattr("weaviate.migration.steps.kept_class._TIMEOUT_SECONDS", 0)  # the held request outlasts the wait
 
     def migrate_during(part, request):
         is_write = request.target.endswith(("/batch/references", "/BatchReferences"))

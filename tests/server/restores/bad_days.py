@@ -182,7 +182,7 @@ def check_restore(url, bad_day, seed, *, has_module=False, books=8):
         tempfile.TemporaryDirectory() as folder,
         chdir(folder),
         weaviate.Client(url) as client,
-        patch("weaviate.migration.class_replacement._WATCH_SECONDS", 0.0),  # no other program writes
+        patch("weaviate.migration.steps.class_replacement._WATCH_SECONDS", 0.0),  # no other program writes
     ):
         scene = RestoreScene(client, url, draw_library(seed, has_module=has_module, books=books))
         try:

@@ -11,7 +11,7 @@ from weaviate import Retry, UnexpectedStatusCodeException, WeaviateErrorRetryCon
 from weaviate._core.objects import ObjectContent
 from weaviate._server.error_texts import is_half_stored, waits_for
 from weaviate.exceptions import BatchError
-from weaviate.migration.object_access import ObjectAccess
+from weaviate.migration.objects.object_access import ObjectAccess
 
 IDS = [str(UUID(int=number)) for number in range(4)]
 NO_BUCKET = "inverted indices props: add indexed null state: no bucket for prop 'k' null found"

@@ -12,7 +12,7 @@ import pytest
 from tests.support.definitions import ONE, TWO
 from tests.support.migrations import BEFORE_SWITCH, Crash, Scene, Worker, classes, hiding
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.migration import object_access, object_transfer
+from weaviate.migration.objects import object_access, object_transfer
 from weaviate.util import generate_uuid5
 
 pytestmark = pytest.mark.exhaustive

@@ -33,7 +33,7 @@ def test_only_the_gate_can_delete():
     folder = Path(weaviate.__file__).parent / "migration"
     deletes = {
         (path.name, call)
-        for path in folder.glob("*.py")
+        for path in folder.rglob("*.py")
         for call in re.findall(
             r"(?:operations|schema_calls)\.\w*delete\w*|import.*\bdelete_(?:class|alias)|\"DELETE\"", path.read_text()
         )

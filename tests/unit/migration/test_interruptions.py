@@ -197,7 +197,7 @@ def test_a_class_that_a_crash_left_without_an_index_is_created_again(name, monke
 
 
 def test_a_refill_resumes_in_the_middle_of_a_tenant(monkeypatch):
-    monkeypatch.setattr("weaviate.migration.object_transfer.PAGE_SIZE", 1)
+    monkeypatch.setattr("weaviate.migration.objects.object_transfer.PAGE_SIZE", 1)
     scene = Scene("refill", "a")
     crash_at(scene, f'"class":"Article","id":"{TWO}"')
     assert list(scene.objects()) == [ONE]

@@ -12,7 +12,7 @@ from tests.support.migrations import CONVERTED, FORBIDDEN, OLD, UNCHANGED, WANTE
 from tests.support.stand_ins import answer
 from weaviate.exceptions import MigrationError
 from weaviate.local import serve
-from weaviate.migration.kept_class import seconds_in_flight, was_moved_back
+from weaviate.migration.steps.kept_class import seconds_in_flight, was_moved_back
 
 KEPT = "Article_v2"
 BOTH = {"classes": [WANTED, WANTED | {"class": "Book"}]}
@@ -87,7 +87,7 @@ def test_a_run_that_deletes_the_old_class_does_not_wait():
 
 
 def test_local_mode_over_http_does_not_wait(monkeypatch):
-    monkeypatch.delattr("weaviate.migration.kept_class.seconds_in_flight")
+    monkeypatch.delattr("weaviate.migration.steps.kept_class.seconds_in_flight")
     with serve(grpc_port=None) as server, weaviate.Client(server.url) as client:
         client.schema.create_class(OLD | {"class": KEPT})
         client.alias.create("Article", KEPT)

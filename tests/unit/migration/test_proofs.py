@@ -142,7 +142,7 @@ def test_an_old_class_with_the_only_copy_of_a_new_property_is_kept():
 
 
 def test_an_old_class_is_compared_beyond_its_first_page(monkeypatch):
-    monkeypatch.setattr("weaviate.migration.object_transfer.PAGE_SIZE", 1)
+    monkeypatch.setattr("weaviate.migration.objects.object_transfer.PAGE_SIZE", 1)
     scene = with_writable_old_class()
 
     scene.client.data_object.create({}, "Article_v2", THREE)
@@ -245,7 +245,7 @@ def test_an_overtaken_run_deletes_only_its_own_leftover(description, words, vect
 
 
 def test_all_pages_of_a_class_that_took_the_name_are_saved_with_their_vectors(monkeypatch):
-    monkeypatch.setattr("weaviate.migration.object_transfer.PAGE_SIZE", 1)
+    monkeypatch.setattr("weaviate.migration.objects.object_transfer.PAGE_SIZE", 1)
     scene = Scene("new alias")
 
     scene.apply(after=once("DELETE /v1/schema/Article ", lambda: scene.put(TWO, 7) and scene.put(THREE, 8)))

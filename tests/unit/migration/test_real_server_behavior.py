@@ -137,7 +137,7 @@ def large_cluster(spell):
 @pytest.mark.each_commit
 @pytest.mark.parametrize("spelling", SPELLINGS)
 def test_a_class_with_more_objects_than_a_dry_run_counts_is_changed(spelling, monkeypatch):
-    monkeypatch.setattr("weaviate.migration.object_transfer.PAGE_SIZE", 3)
+    monkeypatch.setattr("weaviate.migration.objects.object_transfer.PAGE_SIZE", 3)
     scene = large_cluster(SPELLINGS[spelling])
 
     scene.apply()

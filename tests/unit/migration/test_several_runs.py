@@ -149,7 +149,7 @@ def beside_a_slow_run(scene, apply_first, wanted):
 
 @pytest.fixture
 def fast_heartbeat(monkeypatch):
-    monkeypatch.setattr("weaviate.migration.run_lease._HEARTBEAT_SECONDS", 0.02)
+    monkeypatch.setattr("weaviate.migration.jobs.run_lease._HEARTBEAT_SECONDS", 0.02)
 
 
 @pytest.mark.stress

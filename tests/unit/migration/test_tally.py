@@ -10,7 +10,7 @@ from tests.support.definitions import ONE, THREE, TWO
 from tests.support.migrations import TALLY, WANTED
 from tests.support.stand_ins import ScriptedLocalMode, connection_over
 from weaviate.migration.checkpoints import Checkpoint, CheckpointKeeper, CopyOrder, create_checkpoint_class, read_record
-from weaviate.migration.tally import RefillTally
+from weaviate.migration.checks.tally import RefillTally
 
 DAY = 86_400
 NOW = 1_893_456_000  # 2030-01-01T00:00:00Z

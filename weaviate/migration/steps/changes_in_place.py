@@ -25,9 +25,9 @@ from weaviate.connect.flow import Flow, Pause
 from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import MigrationError
 from weaviate.migration import gate
-from weaviate.migration.class_comparison import compare_class
-from weaviate.migration.shard_states import compressions, wait_until_ready
-from weaviate.migration.wanted_schema import WantedClass
+from weaviate.migration.checks.shard_states import compressions, wait_until_ready
+from weaviate.migration.definitions.class_comparison import compare_class
+from weaviate.migration.definitions.wanted_schema import WantedClass
 from weaviate.types import JsonObject
 
 # Several processes may apply a schema at the same time, such as the workers of one application.

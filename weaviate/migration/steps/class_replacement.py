@@ -23,8 +23,6 @@ from weaviate._server.patience import Patience, may_be_restart, may_be_stored, m
 from weaviate.connect.connection import BaseConnection
 from weaviate.connect.flow import Flow, Pause
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.migration import refill_checks, shard_states, vector_queues
-from weaviate.migration.changes_in_place import change_by_calls, check_settings, start_rq, without_default_compression
 from weaviate.migration.checkpoints import (
     LASTING_MARK_FORMAT,
     REFILL_MARK,
@@ -36,18 +34,24 @@ from weaviate.migration.checkpoints import (
     has_shards,
     is_source_in_use,
 )
-from weaviate.migration.class_mirror import ClassMirror, activate_tenants
-from weaviate.migration.class_refill import ClassRefill
-from weaviate.migration.copy_effects import NEW_CONNECTION_TRIPS
+from weaviate.migration.checks import refill_checks, shard_states, vector_queues
+from weaviate.migration.checks.shard_states import ReplicaError, Replicas
+from weaviate.migration.checks.survivors import SurvivorError
 from weaviate.migration.gate import Gate, delete_if_half_created
-from weaviate.migration.kept_class import KeptClassWait
-from weaviate.migration.late_writes import while_owner
 from weaviate.migration.migration_plan import LOG, ApplyOptions, ClassPlan
-from weaviate.migration.name_switch import NameSwitch
-from weaviate.migration.object_access import ObjectAccess
-from weaviate.migration.object_transfer import ObjectTransfer
-from weaviate.migration.shard_states import ReplicaError, Replicas
-from weaviate.migration.survivors import SurvivorError
+from weaviate.migration.objects.object_access import ObjectAccess
+from weaviate.migration.objects.object_transfer import ObjectTransfer
+from weaviate.migration.steps.changes_in_place import (
+    change_by_calls,
+    check_settings,
+    start_rq,
+    without_default_compression,
+)
+from weaviate.migration.steps.class_mirror import ClassMirror, activate_tenants
+from weaviate.migration.steps.class_refill import ClassRefill
+from weaviate.migration.steps.kept_class import KeptClassWait
+from weaviate.migration.steps.late_writes import while_owner
+from weaviate.migration.steps.name_switch import NameSwitch
 from weaviate.types import JsonObject
 
 _ROUNDS = 10
@@ -67,6 +71,9 @@ _WATCH_SECONDS = 2.0
 
 The time of one request is added, because these programs may be as far from the server as this one.
 """
+
+NEW_CONNECTION_TRIPS = 3
+"""The round trips of a request that has to connect first: TCP, TLS, and the request itself."""
 
 type _Condition = Literal["writable", "read-only", "switching", "incomplete", "complete", "unknown"]
 """The state of the class as other programs see it, as far as the server has confirmed that state."""

@@ -17,10 +17,10 @@ from weaviate._server.error_texts import is_tenant_missing
 from weaviate.connect import operations
 from weaviate.connect.flow import Flow, concurrently
 from weaviate.migration.checkpoints import FILLED_AT, Checkpoint, CopyOrder, has_own_identity, has_shards
-from weaviate.migration.class_comparison import mismatches, without_unused_compressions
-from weaviate.migration.object_access import ObjectAccess, Pairs
-from weaviate.migration.object_transfer import ObjectTransfer
-from weaviate.migration.value_conversion import ObjectConverter, convert_all
+from weaviate.migration.definitions.class_comparison import mismatches, without_unused_compressions
+from weaviate.migration.objects.object_access import ObjectAccess, Pairs
+from weaviate.migration.objects.object_transfer import ObjectTransfer
+from weaviate.migration.objects.value_conversion import ObjectConverter, convert_all
 from weaviate.types import JsonObject
 
 _REQUESTS_AT_ONCE = 8

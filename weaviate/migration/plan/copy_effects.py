@@ -19,9 +19,10 @@ from weaviate._core.definitions import (
 )
 from weaviate._core.server_faults import REJECTED_AS_STORED, Release
 from weaviate.migration.checkpoints import CopyOrder
-from weaviate.migration.kept_class import seconds_in_flight
 from weaviate.migration.migration_plan import ApplyOptions, ClassPlan
-from weaviate.migration.object_transfer import BATCH_SIZE, PAGE_SIZE
+from weaviate.migration.objects.object_transfer import BATCH_SIZE, PAGE_SIZE
+from weaviate.migration.steps.class_replacement import NEW_CONNECTION_TRIPS
+from weaviate.migration.steps.kept_class import seconds_in_flight
 from weaviate.types import JsonObject
 
 type Nodes = Literal["in process", "one", "several"]
@@ -41,9 +42,6 @@ _REQUESTS_PER_REFILLED_PAGE = 7 + PAGE_SIZE // BATCH_SIZE
 
 _MANY_INACTIVE_TENANTS = 500
 """Above this number, the plan names the danger of activating them. It is no obstacle: large servers can do it."""
-
-NEW_CONNECTION_TRIPS = 3
-"""The round trips of a request that has to connect first: TCP, TLS, and the request itself."""
 
 
 def with_effects(

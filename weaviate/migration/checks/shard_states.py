@@ -21,9 +21,9 @@ from weaviate._server.replicas import (
 from weaviate.connect.connection import BaseConnection
 from weaviate.connect.flow import Flow, Pause
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.migration import vector_queues
+from weaviate.migration.checks import vector_queues
 from weaviate.migration.migration_plan import LOG
-from weaviate.migration.object_access import ObjectAccess
+from weaviate.migration.objects.object_access import ObjectAccess
 from weaviate.types import JsonObject, is_list
 
 _FIRST_PAUSE = 0.02

@@ -20,8 +20,8 @@ from weaviate._core.definitions import (
 from weaviate._server import empty_rq, schema_calls
 from weaviate.connect.flow import Flow, Pause
 from weaviate.migration import gate
+from weaviate.migration.definitions.wanted_schema import WantedClass
 from weaviate.migration.migration_plan import LOG, ApplyOptions
-from weaviate.migration.wanted_schema import WantedClass
 from weaviate.types import JsonObject
 
 _FIRST_VERSION = (1, 40)

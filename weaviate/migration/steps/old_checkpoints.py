@@ -11,10 +11,10 @@ from weaviate._server import empty_rq, schema_calls
 from weaviate._server.catalog import Inventory, read_inventory
 from weaviate.connect.flow import Flow
 from weaviate.migration.checkpoints import FILLED_AT, FORMAT, INFERRED, Checkpoint, CheckpointKeeper, is_source_in_use
-from weaviate.migration.class_comparison import mismatches
+from weaviate.migration.definitions.class_comparison import mismatches
 from weaviate.migration.gate import delete_if_half_created
-from weaviate.migration.object_access import ObjectAccess
-from weaviate.migration.object_transfer import ObjectTransfer
+from weaviate.migration.objects.object_access import ObjectAccess
+from weaviate.migration.objects.object_transfer import ObjectTransfer
 
 _BATCH_MILLISECONDS = 1_000
 """The largest difference between the creation times of two objects that may have been written in the same batch."""

@@ -15,14 +15,7 @@ from weaviate._server.replicas import ReplicasUnknownError
 from weaviate.connect.connection import BaseConnection
 from weaviate.connect.flow import Flow, Steps
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException, WeaviateBaseError
-from weaviate.migration import gate, kept_class, vector_queues
-from weaviate.migration.changes_in_place import (
-    change_by_calls,
-    change_indexes,
-    check_no_conflict,
-    check_settings,
-    create_unless_rival,
-)
+from weaviate.migration import gate
 from weaviate.migration.checkpoints import (
     SERVER_ERRORS,
     Checkpoint,
@@ -32,21 +25,30 @@ from weaviate.migration.checkpoints import (
     create_checkpoint_class,
     has_checkpoint_class,
 )
-from weaviate.migration.class_backup import write_backup
-from weaviate.migration.class_mirror import try_conversion
-from weaviate.migration.class_replacement import ClassReplacement
-from weaviate.migration.evidence import changed_since_plan
-from weaviate.migration.kept_class import KeptClassWait
-from weaviate.migration.late_writes import UnansweredWrites, while_owner
+from weaviate.migration.checks import vector_queues
+from weaviate.migration.checks.evidence import changed_since_plan
+from weaviate.migration.checks.shard_states import ReplicaError
+from weaviate.migration.definitions.wanted_schema import WantedClass
+from weaviate.migration.jobs.class_backup import write_backup
+from weaviate.migration.jobs.run_lease import RunLease
+from weaviate.migration.jobs.run_outcome import RunOutcome
 from weaviate.migration.migration_plan import LOG, PLAN_LOG, ApplyOptions, ClassPlan, MigrationPlan, check_unasked
-from weaviate.migration.object_transfer import ObjectTransfer
-from weaviate.migration.old_checkpoints import take_over_and_upgrade
-from weaviate.migration.planning import read_plan, under_aliases
-from weaviate.migration.run_lease import RunLease
-from weaviate.migration.run_outcome import RunOutcome
-from weaviate.migration.shard_states import ReplicaError
-from weaviate.migration.vector_drops import DropWait, drop_vectors, vectors_to_drop
-from weaviate.migration.wanted_schema import WantedClass
+from weaviate.migration.objects.object_transfer import ObjectTransfer
+from weaviate.migration.plan.planning import read_plan, under_aliases
+from weaviate.migration.steps import kept_class
+from weaviate.migration.steps.changes_in_place import (
+    change_by_calls,
+    change_indexes,
+    check_no_conflict,
+    check_settings,
+    create_unless_rival,
+)
+from weaviate.migration.steps.class_mirror import try_conversion
+from weaviate.migration.steps.class_replacement import ClassReplacement
+from weaviate.migration.steps.kept_class import KeptClassWait
+from weaviate.migration.steps.late_writes import UnansweredWrites, while_owner
+from weaviate.migration.steps.old_checkpoints import take_over_and_upgrade
+from weaviate.migration.steps.vector_drops import DropWait, drop_vectors, vectors_to_drop
 from weaviate.types import printable
 from weaviate.warnings import Warnings
 

@@ -21,16 +21,23 @@ from weaviate._server.shard_check import ShardCheck
 from weaviate.connect.base_connection import BaseConnection
 from weaviate.connect.flow import Flow, concurrently
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.migration import shard_states
 from weaviate.migration.checkpoints import CheckpointKeeper, IncompleteError
-from weaviate.migration.class_mirror import activate_tenants
-from weaviate.migration.evidence import Writes, absent_tenants, identify, identify_by, is_identified, unplanned_settings
-from weaviate.migration.index_checks import IndexChecks
-from weaviate.migration.object_access import ObjectAccess, fingerprint
-from weaviate.migration.object_transfer import ObjectTransfer
-from weaviate.migration.shard_states import ReplicaError, Replicas
-from weaviate.migration.survivors import Survivors
-from weaviate.migration.tally import RefillTally
+from weaviate.migration.checks import shard_states
+from weaviate.migration.checks.evidence import (
+    Writes,
+    absent_tenants,
+    identify,
+    identify_by,
+    is_identified,
+    unplanned_settings,
+)
+from weaviate.migration.checks.index_checks import IndexChecks
+from weaviate.migration.checks.shard_states import ReplicaError, Replicas
+from weaviate.migration.checks.survivors import Survivors
+from weaviate.migration.checks.tally import RefillTally
+from weaviate.migration.objects.object_access import ObjectAccess, fingerprint
+from weaviate.migration.objects.object_transfer import ObjectTransfer
+from weaviate.migration.steps.class_mirror import activate_tenants
 from weaviate.types import JsonObject
 
 _REQUESTS_AT_ONCE = 4

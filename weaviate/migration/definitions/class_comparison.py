@@ -34,8 +34,7 @@ from weaviate._core.definitions import (
 )
 from weaviate._core.marks import with_marks
 from weaviate._core.server_faults import FIRST_INDEX, has_change
-from weaviate.migration.migration_plan import Cost, SchemaChange
-from weaviate.migration.renames import (
+from weaviate.migration.definitions.renames import (
     may_move,
     rename_hints,
     successors,
@@ -43,7 +42,8 @@ from weaviate.migration.renames import (
     unused_rename_hints,
     wrong_renames,
 )
-from weaviate.migration.wanted_schema import WantedClass, fitted_to_type, vector_path
+from weaviate.migration.definitions.wanted_schema import WantedClass, fitted_to_type, vector_path
+from weaviate.migration.migration_plan import Cost, SchemaChange
 from weaviate.types import JsonObject, is_object
 
 type _Path = tuple[str, ...]

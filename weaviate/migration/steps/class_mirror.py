@@ -19,16 +19,16 @@ from weaviate._write.write import Target
 from weaviate.connect.base_connection import BaseConnection
 from weaviate.connect.flow import Flow
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.migration import shard_states
 from weaviate.migration.checkpoints import CheckpointKeeper, CopyOrder, IncompleteError
-from weaviate.migration.evidence import Writes
+from weaviate.migration.checks import shard_states
+from weaviate.migration.checks.evidence import Writes
+from weaviate.migration.checks.index_checks import IndexChecks
+from weaviate.migration.checks.survivors import Survivors
+from weaviate.migration.checks.witness import MISREAD, Witness, sample
 from weaviate.migration.gate import Gate
-from weaviate.migration.index_checks import IndexChecks
-from weaviate.migration.object_access import ObjectAccess, Pairs, fingerprint
-from weaviate.migration.object_transfer import ObjectTransfer
-from weaviate.migration.survivors import Survivors
-from weaviate.migration.value_conversion import ObjectConverter, convert_all
-from weaviate.migration.witness import MISREAD, Witness, sample
+from weaviate.migration.objects.object_access import ObjectAccess, Pairs, fingerprint
+from weaviate.migration.objects.object_transfer import ObjectTransfer
+from weaviate.migration.objects.value_conversion import ObjectConverter, convert_all
 from weaviate.types import JsonObject
 
 type ProgressBar = Callable[[str], AbstractContextManager[Callable[[int], None]]]

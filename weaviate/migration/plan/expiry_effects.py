@@ -15,10 +15,10 @@ from weaviate._server.catalog import Inventory, read_meta
 from weaviate.connect.connection import BaseConnection
 from weaviate.connect.flow import Flow
 from weaviate.exceptions import WeaviateBaseError
-from weaviate.migration.class_comparison import compare_class
+from weaviate.migration.checks.role_checks import read_permissions
+from weaviate.migration.definitions.class_comparison import compare_class
+from weaviate.migration.definitions.wanted_schema import WantedClass
 from weaviate.migration.migration_plan import LOG, ClassPlan
-from weaviate.migration.role_checks import read_permissions
-from weaviate.migration.wanted_schema import WantedClass
 from weaviate.types import JsonObject
 
 _LONGEST = timedelta(days=200 * 365)

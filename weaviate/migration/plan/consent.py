@@ -29,12 +29,12 @@ from weaviate._server.shard_check import ShardCheck
 from weaviate.connect.base_connection import BaseConnection
 from weaviate.connect.flow import Flow
 from weaviate.exceptions import WeaviateBaseError
-from weaviate.migration.class_comparison import ClassDifference, compare_class
-from weaviate.migration.expiry_effects import describe_expiry_of_update
+from weaviate.migration.checks.role_checks import read_own_permissions
+from weaviate.migration.definitions.class_comparison import ClassDifference, compare_class
+from weaviate.migration.definitions.wanted_schema import WantedClass
 from weaviate.migration.migration_plan import RISKS, ApplyOptions, ClassPlan, accept_argument, checked_word
-from weaviate.migration.object_access import ObjectAccess
-from weaviate.migration.role_checks import read_own_permissions
-from weaviate.migration.wanted_schema import WantedClass
+from weaviate.migration.objects.object_access import ObjectAccess
+from weaviate.migration.plan.expiry_effects import describe_expiry_of_update
 from weaviate.types import JsonObject
 
 _FIRST_WITH_NESTED_FILTERS = (1, 38)

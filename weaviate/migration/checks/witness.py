@@ -11,9 +11,9 @@ from zlib import crc32
 
 from weaviate._core.definitions import reference_targets, replication_factor
 from weaviate.connect.flow import Flow, concurrently
-from weaviate.migration.object_access import ObjectAccess, fingerprint
-from weaviate.migration.object_transfer import ObjectTransfer
-from weaviate.migration.value_conversion import LossyValueError, ObjectConverter
+from weaviate.migration.objects.object_access import ObjectAccess, fingerprint
+from weaviate.migration.objects.object_transfer import ObjectTransfer
+from weaviate.migration.objects.value_conversion import LossyValueError, ObjectConverter
 from weaviate.types import JsonObject
 
 type Place = tuple[str | None, str]

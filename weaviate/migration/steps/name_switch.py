@@ -13,13 +13,13 @@ from weaviate._server.catalog import Inventory, read_inventory
 from weaviate.connect.flow import Flow, Pause, concurrently
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration.checkpoints import CheckpointKeeper, IncompleteError
-from weaviate.migration.class_mirror import adopt_properties
-from weaviate.migration.evidence import stray_vectors
+from weaviate.migration.checks.evidence import stray_vectors
+from weaviate.migration.checks.refill_checks import create_successor
+from weaviate.migration.checks.shard_states import Replicas
 from weaviate.migration.gate import Gate, delete_if_half_created
-from weaviate.migration.object_access import ObjectAccess
-from weaviate.migration.refill_checks import create_successor
-from weaviate.migration.shard_states import Replicas
-from weaviate.migration.value_conversion import ObjectConverter, convert_all
+from weaviate.migration.objects.object_access import ObjectAccess
+from weaviate.migration.objects.value_conversion import ObjectConverter, convert_all
+from weaviate.migration.steps.class_mirror import adopt_properties
 from weaviate.types import JsonObject
 
 _ATTEMPTS = 50

@@ -14,11 +14,11 @@ from weaviate.classes.missing_values import MissingValues
 from weaviate.connect.connection import BaseConnection
 from weaviate.connect.flow import Flow
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.migration.changes_in_place import create_unless_rival, why_broken
 from weaviate.migration.checkpoints import REFILL_MARK, has_checkpoint_class
-from weaviate.migration.class_comparison import compare_class
-from weaviate.migration.planning import under_aliases
-from weaviate.migration.wanted_schema import WantedClass
+from weaviate.migration.definitions.class_comparison import compare_class
+from weaviate.migration.definitions.wanted_schema import WantedClass
+from weaviate.migration.plan.planning import under_aliases
+from weaviate.migration.steps.changes_in_place import create_unless_rival, why_broken
 from weaviate.types import JsonObject
 from weaviate.warnings import Warnings, warn_caller
 

@@ -15,8 +15,8 @@ from weaviate._server.patience import may_pass
 from weaviate.connect.flow import Flow
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration.checkpoints import LASTING_MARK_FORMAT, REFILL_MARK, Checkpoint, CopyOrder
-from weaviate.migration.object_access import ObjectAccess
-from weaviate.migration.role_checks import read_permissions
+from weaviate.migration.checks.role_checks import read_permissions
+from weaviate.migration.objects.object_access import ObjectAccess
 from weaviate.types import JsonObject
 
 

@@ -18,8 +18,8 @@ from weaviate.connect.flow import Flow, blocking
 from weaviate.exceptions import MigrationError
 from weaviate.migration.checkpoints import CopyOrder
 from weaviate.migration.migration_plan import LOG
-from weaviate.migration.object_access import ObjectAccess
-from weaviate.migration.object_transfer import ObjectTransfer
+from weaviate.migration.objects.object_access import ObjectAccess
+from weaviate.migration.objects.object_transfer import ObjectTransfer
 from weaviate.types import JsonObject
 
 

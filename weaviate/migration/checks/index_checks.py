@@ -21,10 +21,10 @@ from weaviate._server.patience import may_be_restart
 from weaviate.connect.base_connection import BaseConnection
 from weaviate.connect.flow import Flow
 from weaviate.exceptions import MigrationError, WeaviateBaseError, WeaviateConnectionError
-from weaviate.migration.object_transfer import ObjectTransfer
+from weaviate.migration.objects.object_transfer import ObjectTransfer
 
 if TYPE_CHECKING:
-    from weaviate.migration.object_access import ObjectAccess
+    from weaviate.migration.objects.object_access import ObjectAccess
 
 
 class IndexChecks:

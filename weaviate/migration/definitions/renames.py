@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import UNNAMED, properties_by_name, vector_title
-from weaviate.migration.wanted_schema import WantedClass, has_path, vector_path, vector_paths
+from weaviate.migration.definitions.wanted_schema import WantedClass, has_path, vector_path, vector_paths
 from weaviate.types import JsonObject
 
 

@@ -28,8 +28,8 @@ from weaviate.connect import operations
 from weaviate.connect.flow import Divisible, Flow, ResponseCutError
 from weaviate.connect.operations import decode_list, decode_object, expect, object_or_none, unexpected_status
 from weaviate.exceptions import item_error
-from weaviate.migration.object_transfer import PAGE_SIZE, ListObjects, ObjectTransfer
-from weaviate.migration.value_conversion import ObjectConverter
+from weaviate.migration.objects.object_transfer import PAGE_SIZE, ListObjects, ObjectTransfer
+from weaviate.migration.objects.value_conversion import ObjectConverter
 from weaviate.types import JsonObject
 
 _MAX_SINGLE_READS = 20

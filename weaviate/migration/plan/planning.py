@@ -34,7 +34,6 @@ from weaviate.connect.connection import BaseConnection
 from weaviate.connect.flow import Flow
 from weaviate.exceptions import MigrationError, WeaviateGraphQLError
 from weaviate.gql.get import GetQuery
-from weaviate.migration.changes_in_place import can_change_in_place, why_broken
 from weaviate.migration.checkpoints import (
     Checkpoint,
     CopyOrder,
@@ -42,19 +41,20 @@ from weaviate.migration.checkpoints import (
     is_source_in_use,
     read_checkpoint,
 )
-from weaviate.migration.class_comparison import ClassDifference, compare_class, vector_obstacles
-from weaviate.migration.class_mirror import try_conversion
-from weaviate.migration.consent import with_consent
-from weaviate.migration.copy_effects import Nodes, discarded_vectors, with_effects
-from weaviate.migration.expiry_effects import with_expiry
-from weaviate.migration.kept_class import was_moved_back
+from weaviate.migration.checks.role_checks import read_own_permissions, read_permissions
+from weaviate.migration.definitions.class_comparison import ClassDifference, compare_class, vector_obstacles
+from weaviate.migration.definitions.wanted_schema import WantedClass, has_path, vector_path, vector_paths
 from weaviate.migration.migration_plan import ApplyOptions, ClassPlan, MigrationPlan, SchemaChange, accept_argument
-from weaviate.migration.object_access import ObjectAccess
-from weaviate.migration.object_transfer import ObjectTransfer
-from weaviate.migration.old_checkpoints import is_unmarked_copy
-from weaviate.migration.role_checks import read_own_permissions, read_permissions
-from weaviate.migration.vector_drops import describe_drop, vectors_to_drop, why_drop_needs_copy
-from weaviate.migration.wanted_schema import WantedClass, has_path, vector_path, vector_paths
+from weaviate.migration.objects.object_access import ObjectAccess
+from weaviate.migration.objects.object_transfer import ObjectTransfer
+from weaviate.migration.plan.consent import with_consent
+from weaviate.migration.plan.copy_effects import Nodes, discarded_vectors, with_effects
+from weaviate.migration.plan.expiry_effects import with_expiry
+from weaviate.migration.steps.changes_in_place import can_change_in_place, why_broken
+from weaviate.migration.steps.class_mirror import try_conversion
+from weaviate.migration.steps.kept_class import was_moved_back
+from weaviate.migration.steps.old_checkpoints import is_unmarked_copy
+from weaviate.migration.steps.vector_drops import describe_drop, vectors_to_drop, why_drop_needs_copy
 from weaviate.types import JsonObject
 
 _SAMPLED_OBJECTS = 100

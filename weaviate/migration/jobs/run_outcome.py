@@ -9,12 +9,12 @@ from weaviate._core.time_to_live import TimeToLive
 from weaviate._server.catalog import Inventory, read_inventory
 from weaviate.connect.flow import Flow
 from weaviate.exceptions import WeaviateBaseError
-from weaviate.migration.class_comparison import compare_class
+from weaviate.migration.definitions.class_comparison import compare_class
+from weaviate.migration.definitions.wanted_schema import WantedClass
 from weaviate.migration.migration_plan import ClassPlan
-from weaviate.migration.wanted_schema import WantedClass
 
 if TYPE_CHECKING:
-    from weaviate.migration.class_replacement import ClassReplacement
+    from weaviate.migration.steps.class_replacement import ClassReplacement
 
 
 class RunOutcome:

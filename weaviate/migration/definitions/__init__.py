@@ -1,0 +1,1 @@
+"""Compares class definitions: `class_comparison` finds the changes that `wanted_schema` and its `renames` ask for."""
