@@ -1,7 +1,7 @@
 """The docstring of each public method begins with an example, and each example runs.
 
-tests/support/docstring_examples.py has the names and objects that an example can use. The examples for roles and users
-need a real server, so tests/server/rbac runs them.
+tests/support/docstring_examples.py has the names and objects that an example can use. Local mode has no roles, users or
+contextionary, so these examples run in tests/server/rbac and tests/unit/contextionary.
 """
 
 import inspect
@@ -79,6 +79,11 @@ def names(docstring, modules, tmp_path, monkeypatch):
 
 @pytest.mark.parametrize("docstring", DOCSTRINGS, ids=str)
 def test_the_example_of_a_docstring_prints_what_it_shows(docstring, names):
+    if "(classification_uuid)" in docstring.text:
+        builder = names["client"].classification.schedule().with_type("knn").with_k(1).with_class_name("Article")
+        builder.with_based_on_properties(["title"]).with_classify_properties(["hasAuthors"])
+        names["classification_uuid"] = builder.with_wait_for_completion().do()["id"]
+
     report = run_example(docstring, names)
 
     assert not report, report

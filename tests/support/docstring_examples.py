@@ -2,7 +2,7 @@
 
 An example needs no set-up. It can use these names:
 
-* `weaviate`, and `client`, a client of a new local mode with stand-ins for models.
+* `weaviate`, `Permissions`, and `client`, a client of a new local mode with stand-ins for models.
 * `library` and its classes `Article`, `Author`, `Book` and `Note`, and `Passage`, as in the guides.
 * `uuid` and `author_uuid`, the uuids of the article "Tides" and of its author.
 
@@ -18,6 +18,7 @@ from typing import NamedTuple
 
 import weaviate
 from tests.support.paths import ROOT
+from weaviate.rbac import Permissions
 
 UUID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 AUTHOR_UUID = "0b9d7c52-81f4-4c0e-a3d6-5e2f1a7b9c34"
@@ -54,7 +55,7 @@ def run_example(docstring, names):
     if "._" in docstring.module or docstring.module.startswith("weaviate.cli."):
         names = vars(importlib.import_module(docstring.module)) | names
     example = doctest.DocTestParser().get_doctest(
-        docstring.text, {"weaviate": weaviate} | names, str(docstring), None, 0
+        docstring.text, {"weaviate": weaviate, "Permissions": Permissions} | names, str(docstring), None, 0
     )
     report = []
     runner = doctest.DocTestRunner(verbose=False, optionflags=doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE)

@@ -50,51 +50,81 @@ class BaseConfigBuilder:
         return self.__copy__()
 
     def with_type(self: SelfConfig, classification_type: str) -> SelfConfig:
-        """Set the type: "knn", "zeroshot", or a type of a module."""
+        """Set the type: "knn", "zeroshot", or a type of a module.
+
+        >>> builder = client.classification.schedule().with_type("knn")
+        """
         self._config["type"] = check_type(classification_type, str, "classification_type")
         return self
 
     def with_k(self: SelfConfig, k: int) -> SelfConfig:
-        """Set the number of neighbors that the type "knn" compares."""
+        """Set the number of neighbors that the type "knn" compares.
+
+        >>> builder = client.classification.schedule().with_k(3)
+        """
         try:
             return self.with_settings({"k": operator.index(k)})
         except TypeError:
             raise TypeError(f"k must be int, {type(k).__name__} was given") from None
 
     def with_class_name(self: SelfConfig, class_name: ClassName) -> SelfConfig:
-        """Set the class whose objects are classified."""
+        """Set the class whose objects are classified.
+
+        >>> builder = client.classification.schedule().with_class_name(Article)
+        """
         self._config["class"] = class_name_of(class_name)
         return self
 
     def with_classify_properties(self: SelfConfig, classify_properties: Sequence[str]) -> SelfConfig:
-        """Set the properties to fill in."""
+        """Set the properties to fill in.
+
+        >>> builder = client.classification.schedule().with_classify_properties(["hasAuthors"])
+        """
         self._config["classifyProperties"] = _names(classify_properties, "classify_properties")
         return self
 
     def with_based_on_properties(self: SelfConfig, based_on_properties: Sequence[str]) -> SelfConfig:
-        """Set the properties to compare."""
+        """Set the properties to compare.
+
+        >>> builder = client.classification.schedule().with_based_on_properties(["title"])
+        """
         self._config["basedOnProperties"] = _names(based_on_properties, "based_on_properties")
         return self
 
     def with_source_where_filter(self: SelfConfig, where_filter: Where | AnyDict | Condition[Any]) -> SelfConfig:
-        """Filter the objects to classify."""
+        """Filter the objects to classify.
+
+        >>> builder = client.classification.schedule().with_source_where_filter(Article.word_count > 1000)
+        """
         return self._filter("sourceWhere", where_filter)
 
     def with_training_set_where_filter(self: SelfConfig, where_filter: Where | AnyDict | Condition[Any]) -> SelfConfig:
-        """Filter the objects that the classification learns from."""
+        """Filter the objects that the classification learns from.
+
+        >>> builder = client.classification.schedule().with_training_set_where_filter(Article.word_count < 1000)
+        """
         return self._filter("trainingSetWhere", where_filter)
 
     def with_target_where_filter(self: SelfConfig, where_filter: Where | AnyDict | Condition[Any]) -> SelfConfig:
-        """Filter the objects that the classification may choose as targets of cross-references."""
+        """Filter the objects that the classification may choose as targets of cross-references.
+
+        >>> builder = client.classification.schedule().with_target_where_filter(Author.name.like("R*"))
+        """
         return self._filter("targetWhere", where_filter)
 
     def with_wait_for_completion(self: SelfConfig) -> SelfConfig:
-        """Make `do()` wait until the classification has completed or failed."""
+        """Make `do()` wait until the classification has completed or failed.
+
+        >>> builder = client.classification.schedule().with_wait_for_completion()
+        """
         self._wait = True
         return self
 
     def with_settings(self: SelfConfig, settings: AnyDict) -> SelfConfig:
-        """Add settings that are specific to the classification type, such as `{"k": 3}` for "knn"."""
+        """Add settings that are specific to the classification type, such as `{"k": 3}` for "knn".
+
+        >>> builder = client.classification.schedule().with_settings({"k": 3})
+        """
         if not isinstance(settings, Mapping):  # pyright: ignore[reportUnnecessaryIsInstance]
             raise TypeError(f"settings must be a dict, {type_name(settings)} was given")
         return self._merge("settings", settings)
@@ -119,6 +149,10 @@ class ConfigBuilder(BaseConfigBuilder):
 
     def do(self) -> JsonObject:
         """Start the classification, and return it with its status.
+
+        >>> builder = client.classification.schedule().with_type("knn").with_k(1).with_class_name(Article)
+        >>> builder = builder.with_based_on_properties(["title"]).with_classify_properties(["hasAuthors"])
+        >>> classification_uuid = builder.do()["id"]
 
         Raises `ValueError` if a required setting is missing.
         """

@@ -15,7 +15,10 @@ class Contextionary:
         self._connection = connection
 
     def extend(self, concept: str, definition: str, weight: float = 1.0) -> None:
-        """Add a concept, or change it. `definition` uses known words, `weight` is between 0.0 and 1.0."""
+        """Add a concept, or change it. `definition` uses known words, `weight` is between 0.0 and 1.0.
+
+        >>> client.contextionary.extend("neap", "a weak tide")
+        """
         check_type(concept, str, "concept")
         check_type(definition, str, "definition")
         if not 0.0 <= check_type(weight, float, "weight") <= 1.0:
@@ -23,7 +26,10 @@ class Contextionary:
         self._connection.run(_extend({"concept": concept, "definition": definition, "weight": weight}))
 
     def get_concept_vector(self, concept: str) -> JsonObject:
-        """Return the vector of a concept, and its nearest neighbors."""
+        """Return the vector of a concept, and its nearest neighbors.
+
+        >>> words = client.contextionary.get_concept_vector("tide")["individualWords"]
+        """
         return self._connection.run(_concept(check_type(concept, str, "concept")))
 
 

@@ -81,13 +81,13 @@ PermissionList: TypeAlias = Permission | Iterable[Permission | Iterable[Permissi
 class Permissions:
     """Creates permissions, one for each action that is True.
 
-    Names are patterns: "*" matches all, and "Article*" matches names that start with "Article". Apart from the star,
-    servers read a name as a regular expression. An empty name or None raises an error, because servers would treat
-    both as "*". Only `nodes` accepts None. A text in braces is a wildcard too, so granting such a name raises.
-
     >>> from weaviate.rbac import Permissions
     >>> Permissions.data("Note", tenant="anna", read=True)
     [Permission(action='read_data', class_name='Note', tenant='anna')]
+
+    Names are patterns: "*" matches all, and "Article*" matches names that start with "Article". Apart from the star,
+    servers read a name as a regular expression. An empty name or None raises an error, because servers would treat
+    both as "*". Only `nodes` accepts None. A text in braces is a wildcard too, so granting such a name raises.
     """
 
     @staticmethod
@@ -102,6 +102,9 @@ class Permissions:
     ) -> list[Permission]:
         """Return permissions for objects and their cross-references.
 
+        >>> Permissions.data("Article", read=True)
+        [Permission(action='read_data', class_name='Article', tenant='*')]
+
         Queries need `read` both here and in `classes`. Imports need `create` and `update`.
         """
         actions = {"create": create, "read": read, "update": update, "delete": delete}
@@ -111,7 +114,11 @@ class Permissions:
     def classes(
         class_name: ClassName, *, create: bool = False, read: bool = False, update: bool = False, delete: bool = False
     ) -> list[Permission]:
-        """Return permissions for class (collection) definitions. `delete` allows deleting a class with its objects."""
+        """Return permissions for class (collection) definitions. `delete` allows deleting a class with its objects.
+
+        >>> Permissions.classes("Article", read=True)
+        [Permission(action='read_collections', class_name='Article')]
+        """
         actions = {"create": create, "read": read, "update": update, "delete": delete}
         return _allowed("collections", actions, class_name=class_name_of(class_name))
 
@@ -125,7 +132,11 @@ class Permissions:
         update: bool = False,
         delete: bool = False,
     ) -> list[Permission]:
-        """Return permissions for the tenants of a class and their activity status. For their objects, see `data`."""
+        """Return permissions for the tenants of a class and their activity status. For their objects, see `data`.
+
+        >>> Permissions.tenants("Note", create=True)
+        [Permission(action='create_tenants', class_name='Note', tenant='*')]
+        """
         actions = {"create": create, "read": read, "update": update, "delete": delete}
         return _allowed("tenants", actions, class_name=class_name_of(class_name), tenant=tenant)
 
@@ -139,7 +150,11 @@ class Permissions:
         update: bool = False,
         delete: bool = False,
     ) -> list[Permission]:
-        """Return permissions for the aliases that match `alias` and point to classes that match `class_name`."""
+        """Return permissions for the aliases that match `alias` and point to classes that match `class_name`.
+
+        >>> Permissions.aliases("Articles", read=True)
+        [Permission(action='read_aliases', class_name='*', alias='Articles')]
+        """
         actions = {"create": create, "read": read, "update": update, "delete": delete}
         return _allowed("aliases", actions, alias=class_name_of(alias, "alias"), class_name=class_name_of(class_name))
 
@@ -154,6 +169,9 @@ class Permissions:
         delete: bool = False,
     ) -> list[Permission]:
         """Return permissions to manage roles.
+
+        >>> Permissions.roles("team-*", read=True)
+        [Permission(action='read_roles', role='team-*', scope='match')]
 
         With the scope "match", a user can manage only roles whose permissions that user has too.
         """
@@ -172,6 +190,9 @@ class Permissions:
     ) -> list[Permission]:
         """Return permissions to manage users.
 
+        >>> Permissions.users("*", assign_and_revoke=True)
+        [Permission(action='assign_and_revoke_users', user='*')]
+
         `update` allows rotating keys and deactivating users. `assign_and_revoke` allows changing their roles.
         """
         actions = {
@@ -185,7 +206,11 @@ class Permissions:
 
     @staticmethod
     def groups(group: str, *, read: bool = False, assign_and_revoke: bool = False) -> list[Permission]:
-        """Return permissions to read, assign and revoke the roles of OIDC groups. `group` can't contain a slash."""
+        """Return permissions to read, assign and revoke the roles of OIDC groups. `group` can't contain a slash.
+
+        >>> Permissions.groups("staff", read=True)
+        [Permission(action='read_groups', group='staff')]
+        """
         actions = {"read": read, "assign_and_revoke": assign_and_revoke}
         return _allowed("groups", actions, group=group)
 
@@ -199,19 +224,30 @@ class Permissions:
         update: bool = False,
         delete: bool = False,
     ) -> list[Permission]:
-        """Return permissions for the operations that move and copy shard replicas."""
+        """Return permissions for the operations that move and copy shard replicas.
+
+        >>> Permissions.replication("Article", read=True)
+        [Permission(action='read_replicate', class_name='Article', shard='*')]
+        """
         actions = {"create": create, "read": read, "update": update, "delete": delete}
         return _allowed("replicate", actions, class_name=class_name_of(class_name), shard=shard)
 
     @staticmethod
     def mcp(*, create: bool = False, read: bool = False, update: bool = False) -> list[Permission]:
-        """Return permissions for the tools of the server's Model Context Protocol endpoint."""
+        """Return permissions for the tools of the server's Model Context Protocol endpoint.
+
+        >>> Permissions.mcp(read=True)
+        [Permission(action='read_mcp')]
+        """
         actions = {"create": create, "read": read, "update": update}
         return _allowed("mcp", actions)
 
     @staticmethod
     def backups(class_name: ClassName, *, read: bool | EllipsisType = ...) -> list[Permission]:
         """Return the permission to create, restore, cancel and list backups of classes.
+
+        >>> Permissions.backups("Article")
+        [Permission(action='manage_backups', class_name='Article')]
 
         With `read=True`, it only allows listing backups and reading their status (server 1.39.10 and later).
         `read=False` allows nothing, and raises an error.
@@ -221,17 +257,28 @@ class Permissions:
 
     @staticmethod
     def namespaces(namespace: str) -> list[Permission]:
-        """Return the permission to manage namespaces."""
+        """Return the permission to manage namespaces.
+
+        >>> Permissions.namespaces("acme")
+        [Permission(action='manage_namespaces', namespace='acme')]
+        """
         return _allowed("namespaces", {"manage": True}, namespace=namespace)
 
     @staticmethod
     def cluster() -> list[Permission]:
-        """Return the permission to read the cluster's statistics."""
+        """Return the permission to read the cluster's statistics.
+
+        >>> Permissions.cluster()
+        [Permission(action='read_cluster')]
+        """
         return [Permission("read_cluster")]
 
     @staticmethod
     def nodes(class_name: ClassName | None = None) -> list[Permission]:
         """Return the permission to read the status of nodes.
+
+        >>> Permissions.nodes("Article")
+        [Permission(action='read_nodes', class_name='Article', verbosity='verbose')]
 
         With `class_name`, it allows the verbose status, which lists the shards of the matching classes. With None, it
         allows the status without shards.

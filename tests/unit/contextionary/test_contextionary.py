@@ -3,6 +3,7 @@
 import httpx
 import pytest
 
+from tests.support.docstring_examples import docstrings_with_examples, run_example
 from tests.support.stand_ins import client_of
 from weaviate.exceptions import UnexpectedStatusCodeException
 
@@ -94,3 +95,11 @@ def test_new_servers_have_no_modules(call):
 
     with pytest.raises(UnexpectedStatusCodeException, match=r"1.39.6 removed .* 1.41.0 does not have this endp"):
         getattr(client.contextionary, call[0])(*call[1:])
+
+
+@pytest.mark.parametrize("docstring", list(docstrings_with_examples("weaviate/contextionary")), ids=str)
+def test_the_example_of_a_docstring_sends_its_request(docstring):
+    client, server = client_of(httpx.Response(200, json={"individualWords": []}))
+
+    assert run_example(docstring, {"client": client}) == ""
+    assert len(server.lines) == 1
