@@ -44,8 +44,8 @@ def _real_methods(sources: Sources, kind: str) -> tuple[dict[str, Signature], di
     module = f"gql.{kind.lower()}"
     shared = sources.methods("gql.builder", "ClassQuery") | sources.methods(module, f"{kind}Query")
     by_name = shared | sources.methods(module, f"{kind}Builder")
-    typed = shared | sources.methods("classes.queries", "TypedClassQuery")
-    typed |= sources.methods("classes.queries", f"Typed{kind}Query")
+    typed = shared | sources.methods("classes.queries.typed_class_query", "TypedClassQuery")
+    typed |= sources.methods(f"classes.queries.typed_{kind.lower()}", f"Typed{kind}Query")
     listed = {*SEARCHES, *CLAUSES[kind], *(name for names in EXEMPT.values() for name in names)}
     for name, definitions in (by_name | typed).items():
         if definitions[-1].returns == "Self" and name not in listed:

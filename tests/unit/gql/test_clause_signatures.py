@@ -7,7 +7,7 @@ import pytest
 
 from tests.support.paths import ROOT
 
-SOURCES = ("gql/builder.py", "gql/get.py", "gql/aggregate.py", "classes/queries.py", "classes/_typing/*.pyi")
+SOURCES = ("gql/builder.py", "gql/get.py", "gql/aggregate.py", "classes/queries/*.py", "classes/_typing/*.pyi")
 DIFFERENT = {"with_fields": "it takes one text by name, and any number of metrics for a typed class"}
 
 

@@ -17,7 +17,8 @@ from weaviate.classes._typing.by_checker import HasOwner
 from weaviate.classes._typing.by_checker import ItemList as ItemList
 from weaviate.classes._typing.by_checker import Result as Result
 from weaviate.classes._typing.queries import Ready
-from weaviate.classes.queries import Checks_co, TypedGet
+from weaviate.classes.queries import TypedGet
+from weaviate.classes.queries.typed_class_query import Checks_co
 from weaviate.classes.record import A, V, VectorNames
 from weaviate.classes.strict import Tagged, Tags
 

@@ -1,55 +1,57 @@
-"""Queries for typed classes. Their results are objects and metrics instead of dicts."""
+"""Queries for the objects of a typed class."""
 
 # Properties offer editors only what programs use, so the modules of this package share private members.
 # pyright: reportPrivateUsage=false
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping, Sequence
-from types import MappingProxyType
-from typing import TYPE_CHECKING, Any, Generic, NamedTuple, Protocol, Self, TypeAlias, TypeVar, Unpack, cast, overload
+from collections.abc import Container, Sequence
+from typing import TYPE_CHECKING, Any, Generic, Self, TypeAlias, TypeVar, Unpack, cast, overload
 
 from graphql import DocumentNode, FieldNode, ObjectValueNode, SelectionNode, ValueNode, value_from_ast_untyped
 
-from weaviate._core.arguments import beacon_of, property_name_of
-from weaviate._core.definitions import omit, section
-from weaviate._core.hints import did_you_mean
 from weaviate._core.objects import EXTRA_KEYS_IN_RESULTS
 from weaviate._query.conditions import listed
 from weaviate._query.search_page import side_by_side
 from weaviate.classes.additional import AdditionalField
 from weaviate.classes.class_definition import int_properties
-from weaviate.classes.expressions import Comparable, Filterable, ListExpression, Metric, Sized, group_value
+from weaviate.classes.expressions import Filterable, Metric, Sized
 from weaviate.classes.group_rows import best_hit_selection, with_best_hit
 from weaviate.classes.implied_uuids import Place, places_without_uuid, uuid_selection, with_uuids_aside
-from weaviate.classes.metrics import Tally
-from weaviate.classes.page_rules import needs_ranking
 from weaviate.classes.property import original_of
 from weaviate.classes.property_paths import Selectable, own_name
+from weaviate.classes.queries.aggregated import Aggregated, Page
+from weaviate.classes.queries.total_rules import needs_ranking
+from weaviate.classes.queries.typed_aggregate import TypedAggregate, TypedAggregateQuery, metric_list
+from weaviate.classes.queries.typed_class_query import (
+    Checks_co,
+    Row,
+    T,
+    Tenancy_co,
+    TypedClassQuery,
+    collection_of,
+    response_rows,
+)
 from weaviate.classes.record import (
     UNDECLARED,
     A,
     Model,
     Origin,
-    Ref,
     example_of,
     from_row,
     properties_of,
-    uuid_of,
     with_declared_nulls,
 )
-from weaviate.classes.relations import Path, ReferenceExpression
+from weaviate.classes.relations import Path
 from weaviate.classes.result_classes import ResultReader, result_reader
-from weaviate.classes.typed_conditions import Condition, Ordering, check_own_properties
+from weaviate.classes.typed_conditions import Ordering, check_own_properties
 from weaviate.connect.connection import BaseConnection
 from weaviate.connect.flow import Flow, OneDeadline
-from weaviate.exceptions import QueryAttributeError, QueryValueError
-from weaviate.gql.aggregate import AggregateQuery
-from weaviate.gql.builder import Answer, AnyName, ClassQuery, GraphQL, VectorName
+from weaviate.exceptions import QueryValueError
+from weaviate.gql.builder import AnyName, GraphQL, VectorName
 from weaviate.gql.document import field_node, fields_of, query_document
 from weaviate.gql.execute import QuerySettings
 from weaviate.gql.get import GetQuery, is_reference_or_additional
-from weaviate.gql.multi_get import MultiGetQuery
 from weaviate.gql.searches import (
     ALL_SEARCHES,
     DEPTH_SEARCHES,
@@ -57,54 +59,29 @@ from weaviate.gql.searches import (
     HybridFusion,
     HybridOptions,
     OtherValue,
-    SearchOptions,
 )
-from weaviate.gql.selection import parse_selection
 from weaviate.search.thresholds import DEFAULT_LIMIT
-from weaviate.types import UUID, AnyDict, ConsistencyLevel, JsonObject, Vector, is_list_or_tuple, is_mapping, is_text
+from weaviate.types import AnyDict, ConsistencyLevel, JsonObject, Vector, is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
-    from weaviate.classes._typing import checks, queries
     from weaviate.classes._typing.by_checker import CombinedState
     from weaviate.classes._typing.generated import clauses
+    from weaviate.classes.queries.typed_class_query import Ready, ReadyQuery
     from weaviate.gql.argument_checker import (
         FusionName,
         LevelName,
-        NearObject,
         OperatorName,
         ProviderName,
         SearchOperator,
         Sort,
-        Where,
     )
 
-T = TypeVar("T")
-T_co = TypeVar("T_co", covariant=True)
-SelfQuery = TypeVar("SelfQuery", bound="TypedClassQuery[Any, Any, Any]")
 SelfGet = TypeVar("SelfGet", bound="TypedGetQuery[Any, Any, Any, Any]")
-SelfAggregate = TypeVar("SelfAggregate", bound="TypedAggregateQuery[Any, Any]")
-Row = TypeVar("Row", default=A)
 OtherText = TypeVar("OtherText", bound=str, default=AnyName)
 """The type of strings that a clause accepts besides the known ones. On a `TypedClient`, it is `Never`."""
-Tenancy_co = TypeVar("Tenancy_co", covariant=True, default=AnyName)
-"""Tracks whether a query of a `TypedClient` still needs a tenant.
-
-The default lets any query be a `TypedGet[Article]`.
-"""
-
-if TYPE_CHECKING:
-    Checks_co = TypeVar("Checks_co", covariant=True, default=checks.NoChecks)
-    """On a `TypedClient`, the names and dicts that the clauses take. See `_typing/checks.pyi`."""
-    Ready: TypeAlias = "queries.Ready"
-    ReadyQuery = TypeVar("ReadyQuery", bound="queries.HasTenant")
-else:
-    Checks_co = TypeVar("Checks_co", covariant=True, default=Any)
 
 Selection: TypeAlias = Sequence[Selectable[A] | Path[A] | type[A]] | Selectable[A]
 """The properties to select. A class, or a path such as `.on(Author)`, selects its uuid and its default properties."""
-
-Neighbor: TypeAlias = "Model | Ref[Any] | UUID | NearObject | AnyDict"
-"""An object to search near: an object that was read or written, `Author.ref(uuid)`, a uuid, a beacon, or v3's dict."""
 
 _NEED_MORE_RESULTS = SEARCHES | {"autocut", "bm25", "boost", "group", "groupBy", "mmr"}
 """The arguments with which a limit of 1 can change the first result.
@@ -124,83 +101,6 @@ _STORED_AS_STRINGS = frozenset({"blob", "blobHash", "date", "text", "uuid"})
 """The data types whose values a reranker receives."""
 
 _NO_INTO = "into() selects only the fields of its class, so it can't be combined with with_all_properties()"
-
-
-class TypedClassQuery(ClassQuery[Answer, VectorName], Generic[A, Answer, VectorName]):
-    """The clauses that queries for objects and for metrics of a typed class share."""
-
-    _raise_errors = True
-    _expiring: Mapping[str, JsonObject] | None = MappingProxyType({})
-    _model: type[A]
-
-    def with_where(self: SelfQuery, content: Condition[A] | Where | AnyDict | None) -> SelfQuery:
-        """Return only objects that match a filter.
-
-        * `content`: `(Article.word_count > 1000) & Article.title.like("*sea*")`, or a dict as in v3. None leaves the
-          query unchanged.
-
-        A second filter raises `QueryValueError`. To add to the first, use `and_where`.
-        """
-        check_own_properties(self._model, [content])
-        return super().with_where(content.content if isinstance(content, Condition) else content)
-
-    def and_where(self: SelfQuery, content: Condition[A] | Where | AnyDict | None) -> SelfQuery:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
-        check_own_properties(self._model, [content])
-        return super().and_where(content.content if isinstance(content, Condition) else content)
-
-    def with_near_object(
-        self: SelfQuery, content: Neighbor, **options: Unpack[SearchOptions[VectorName, OtherValue]]
-    ) -> SelfQuery:
-        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
-        return super().with_near_object(_near_object(content, self._class_name), **options)
-
-    def check_tenant(self) -> None:
-        """Raise `QueryAttributeError` if the class is multi-tenant and the query has no tenant."""
-        if self._model.__multi_tenant__ and "tenant" not in self._arguments:
-            raise QueryAttributeError(
-                f"{self._model.__collection__} is multi-tenant: use with_tenant, or client.with_options(tenant=...)"
-            )
-
-    def _run(self) -> Flow[JsonObject]:
-        self.check_tenant()
-        return super()._run()
-
-    def _use_model(self, model: type[A]) -> None:
-        self._model = model
-        if model.__expiring__ is not None:
-            self._expiring = {model.__collection__: model.__expiring__}
-        if not model.__multi_tenant__:  # the tenant of the client is for the other classes
-            self._arguments.pop("tenant", None)
-
-    def _names(self, properties: Sequence[str | Filterable[A]] | None, use: str) -> list[str] | None:
-        """Return the server's names of properties, which are given as expressions or by either of their names."""
-        if properties is None:
-            return None
-        if is_text(properties):  # the clause decides whether a text may stand for a list
-            return cast("list[str]", self._server_name(cast("str", properties)))
-        items = [*properties]
-        check_own_properties(self._model, items)
-        return [self._server_name(item) if isinstance(item, str) else own_name(item, use) for item in items]
-
-    def _server_name(self, name: str) -> str:
-        """Translate a Python name. A name that the server has stays, even if it is another property's Python name."""
-        if name in self._model._properties:
-            return name
-        if name not in self._model._attributes:
-            return property_name_of(name)  # as a write stores it. A server finds no groups for "Country".
-        return self._model._attributes[name].name
-
-    def _search_options(self, options: Mapping[str, Any]) -> Mapping[str, Any]:
-        given, known = super()._search_options(options), self._model.__vectors__
-        names = given.get("target") or ()
-        if "weights" in given and is_mapping(given["weights"]):
-            names = [*names, *given["weights"]]
-        for name in names:
-            if name not in known:
-                hint = did_you_mean(str(name), known) or f": it has {', '.join(known) or 'none'}"
-                raise QueryValueError(f"{self._model.__name__} has no named vector {name!r}{hint}")
-        return given
 
 
 class TypedGetQuery(
@@ -231,7 +131,7 @@ class TypedGetQuery(
         *,
         settings: QuerySettings | None = None,
     ) -> None:
-        super().__init__(_class_name(model), None, connection, settings=settings)
+        super().__init__(collection_of(model), None, connection, settings=settings)
         self._use_model(model)
         self._has_default_selection = properties is None
         selected: Any = properties
@@ -410,7 +310,7 @@ class TypedGetQuery(
         """Return the objects in the server's response."""
         model = self._model
         origin = self._origin()
-        found = _rows(answer, "Get", self.name)
+        found = response_rows(answer, "Get", self.name)
         if "groupBy" in self._arguments:
             found = [with_best_hit(row, self._selections(), has_distance=self._is_near()) for row in found]
         if self._has_all_properties:
@@ -529,7 +429,7 @@ class TypedGetQuery(
     def _run_page(self, metrics: Sequence[Any]) -> Flow[JsonObject]:
         """Return one answer with the hits under "Get", and the total and the metrics under "Aggregate"."""
         totals = TypedAggregateQuery[A, Any](self._model, self._connection, settings=self._settings)
-        totals.with_meta_count().with_fields([metric for item in metrics for metric in _metrics(item, "page")])
+        totals.with_meta_count().with_fields([metric for item in metrics for metric in metric_list(item, "page")])
         self.check_tenant()
         self._refuse_ignored_clauses()
         is_ranked = needs_ranking(self._arguments)
@@ -544,7 +444,7 @@ class TypedGetQuery(
         return (yield from side_by_side(self._connection, self._run(), totals._run()))
 
     def _read_page(self, answer: JsonObject) -> Page[A, Row]:
-        (totals,) = _rows(answer, "Aggregate", self._class_name) or [{}]
+        (totals,) = response_rows(answer, "Aggregate", self._class_name) or [{}]
         return Page(self.rows(answer), Aggregated[A](totals, shows_count=False))
 
 
@@ -662,291 +562,6 @@ class TypedGet(
         return query._read_page(answer)
 
 
-class HasRows(Protocol[T, Tenancy_co]):
-    """A query for a typed class whose results are of type `T`."""
-
-    def __tenancy__(self) -> Tenancy_co: ...
-
-    def rows(self, answer: JsonObject) -> list[T]:
-        """Return the results in the server's response."""
-        ...
-
-
-class ListOf(Protocol[T_co]):
-    """A list that is only read, so its items may be of a subtype."""
-
-    def pop(self) -> T_co:
-        """Tell type checkers the type of the items."""
-        ...
-
-    def reverse(self) -> None:
-        """Tell a list from a set."""
-
-
-class TypedMultiGetQuery(MultiGetQuery[Answer]):
-    """The base of builders that combine several queries for typed classes in one request. Subclasses add `do`."""
-
-    _raise_errors = True
-
-    def __init__(
-        self,
-        get_builder: Sequence[TypedGetQuery[Any]],
-        connection: BaseConnection,
-        *,
-        settings: QuerySettings | None = None,
-    ) -> None:
-        super().__init__(get_builder, connection, settings=settings)
-        self._returns_tuple = isinstance(get_builder, tuple)
-        self._expiring = {name: item for query in self._queries() for name, item in (query._expiring or {}).items()}
-
-    def check_tenants(self) -> None:
-        """Raise `QueryAttributeError` if a class is multi-tenant and its query has no tenant."""
-        for query in self._queries():
-            query.check_tenant()
-
-    def _run(self) -> Flow[JsonObject]:
-        self.check_tenants()
-        return super()._run()
-
-    def _read(self, answer: JsonObject) -> Answer:
-        rows = [query.rows(answer) for query in self._queries()]
-        return cast("Answer", tuple(rows) if self._returns_tuple else rows)
-
-    @property
-    def _int_properties(self) -> dict[str, dict[str, JsonObject]]:
-        merged: dict[str, dict[str, JsonObject]] = {}
-        for query in self._queries():
-            for name, ints in query._int_properties.items():
-                merged.setdefault(name, {}).update(ints)
-        return merged
-
-    def _required_properties(self, name: str) -> frozenset[str]:
-        return frozenset[str]().union(*(it._required_properties(name) for it in self._queries() if it.name == name))
-
-    def _queries(self) -> list[TypedGetQuery[Any]]:
-        return cast("list[TypedGetQuery[Any]]", self._builders)
-
-
-class TypedMultiGet(TypedMultiGetQuery[Answer], GraphQL[Answer]):
-    """Several queries for typed classes in one request. Queries for the same class need aliases.
-
-    The result has a list of objects for each query. It is a tuple for a tuple of queries, a list for a list.
-    """
-
-    _kind = TypedGet
-
-    def do(self) -> Answer:
-        """Run the queries and return their objects. Raises `WeaviateGraphQLError` if the server reports errors."""
-        return super().do()
-
-
-class GroupedBy(NamedTuple):
-    """The property path and the value of a group, as strings. Use `row[Article.published]` for the typed value."""
-
-    path: list[str]
-    value: str
-
-
-class Aggregated(Generic[A]):
-    """The metrics of all objects, or of one group: `row[Article.word_count.agg.mean]`."""
-
-    __slots__ = ("_data", "_shows_count")
-
-    def __init__(self, data: JsonObject, *, shows_count: bool = True) -> None:
-        self._data = data
-        self._shows_count = shows_count
-
-    @overload
-    def __getitem__(self, metric: Tally[A, T]) -> T: ...
-    @overload
-    def __getitem__(self, metric: Metric[A, T]) -> T | None: ...
-    @overload
-    def __getitem__(self, metric: Comparable[A, T] | ListExpression[A, T]) -> T: ...
-    @overload
-    def __getitem__(self, metric: ReferenceExpression[A, Any]) -> str: ...
-    def __getitem__(self, metric: Metric[A, Any] | Selectable[A]) -> Any:
-        """Return the value of a metric, or None if no object has a value. Raises `KeyError` if it was not selected.
-
-        For the property that the rows are grouped by, return the value of this group.
-        """
-        if isinstance(metric, Selectable):
-            return group_value(metric, self._data.get("groupedBy"))
-        if is_text(metric):
-            raise TypeError(f"a row takes no name such as {metric!r}: row.grouped_by.value is its group, as a text")
-        metrics: JsonObject | None = self._data.get(metric.property, {})
-        if metrics is None:  # the server's answer if no object has a value
-            return metric.value(None)
-        if metric.key not in metrics:
-            raise KeyError(f"the metric {metric.key} of {metric.property} was not selected: add it to with_fields")
-        return metric.value(metrics[metric.key])
-
-    @property
-    def count(self) -> int:
-        """The number of objects."""
-        return section(self._data, "meta").get("count") or 0
-
-    @property
-    def grouped_by(self) -> GroupedBy | None:
-        """The property and the value of this group."""
-        group: JsonObject | None = self._data.get("groupedBy")
-        if group is None:
-            return None
-        return GroupedBy(group.get("path") or [], group.get("value", ""))
-
-    def to_dict(self) -> JsonObject:
-        """Return the server's JSON for what the query selected."""
-        if self._shows_count:
-            return dict(self._data)
-        return omit(self._data, "meta")  # only the client asked for the count
-
-    def __repr__(self) -> str:
-        return f"Aggregated({self.to_dict()!r})"
-
-
-class Page(Generic[A, Row]):
-    """One page of a query, with the total and the metrics of all its pages: `page[Article.word_count.agg.mean]`."""
-
-    __slots__ = ("_metrics", "hits", "total")
-
-    hits: list[Row]
-    """The results on this page, as `do` returns them."""
-    total: int
-    """The number of results on all pages."""
-
-    def __init__(self, hits: list[Row], metrics: Aggregated[A]) -> None:
-        self.hits = hits
-        self.total = metrics.count
-        self._metrics = metrics
-
-    @overload
-    def __getitem__(self, metric: Tally[A, T]) -> T: ...
-    @overload
-    def __getitem__(self, metric: Metric[A, T]) -> T | None: ...
-    def __getitem__(self, metric: Metric[A, Any]) -> Any:
-        """Return the value of a metric, or None if no object has a value. Raises `KeyError` if `page` didn't get it."""
-        if not isinstance(metric, Metric):  # pyright: ignore[reportUnnecessaryIsInstance]
-            raise TypeError(f"a page takes a metric, {metric!r} was given: its results are in page.hits")
-        try:
-            return self._metrics[metric]
-        except KeyError:
-            raise KeyError(f"the page lacks the metric {metric.key} of {metric.property}: pass it to page()") from None
-
-    def __repr__(self) -> str:
-        return f"Page(total={self.total}, hits={self.hits!r}, metrics={self._metrics.to_dict()!r})"
-
-
-class TypedAggregateQuery(
-    TypedClassQuery[A, "list[Aggregated[A]]", VectorName], AggregateQuery["list[Aggregated[A]]", VectorName]
-):
-    """The base of builders for aggregate queries on a typed class. Subclasses add `do`, which sends the query."""
-
-    def __init__(self, model: type[A], connection: BaseConnection, *, settings: QuerySettings | None = None) -> None:
-        super().__init__(_class_name(model), connection, settings=settings)
-        self._use_model(model)
-
-    def with_fields(self: SelfAggregate, *metrics: Metric[A, Any] | Sequence[Metric[A, Any]]) -> SelfAggregate:
-        """Select metrics, such as `Article.word_count.agg.mean`, or lists of metrics. Each call adds more metrics.
-
-        A list property has the same metrics as one of its items.
-        """
-        return self._add_fields([metric.node() for item in metrics for metric in _metrics(item, "with_fields")])
-
-    def with_group_by_filter(self: SelfAggregate, properties: Sequence[str | Filterable[A]]) -> SelfAggregate:
-        """Return one row for each value of a property. `row[Article.published]` is the value."""
-        super().with_group_by_filter(self._names(properties, "group by") or [])
-        return self._add_fields(parse_selection("groupedBy{path value}"))
-
-    def with_bm25(
-        self: SelfAggregate,
-        query: str,
-        properties: Sequence[str | Filterable[A]] | None = None,
-        *,
-        search_operator: OperatorName | OtherValue | SearchOperator | AnyDict | None = None,
-        minimum_match: int | None = None,
-        depth: int | None = None,
-    ) -> SelfAggregate:
-        """Aggregate all hits of a keyword search, in all text properties or only in `properties`.
-
-        `search_operator="And"` needs all words in one property, and "AndCross" in any of the properties.
-        `minimum_match=2` needs two of the words, and works only with `depth`.
-
-        `do` reads the class definition, and sends the keywords as a filter. With Weaviate 1.37 and later, it asks the
-        server to split keywords beyond ASCII into tokens. That usually takes one request for each tokenization that the
-        searched properties use.
-
-        With `depth`, the query aggregates only the objects that you get by paging through the same search.
-        """
-        names = self._names(properties, "bm25")
-        return super().with_bm25(
-            query, names, search_operator=search_operator, minimum_match=minimum_match, depth=depth
-        )
-
-    def with_hybrid(
-        self: SelfAggregate,
-        query: str,
-        alpha: float | None = None,
-        vector: Vector | None = None,
-        properties: Sequence[str | Filterable[A]] | None = None,
-        *,
-        fusion_type: HybridFusion | FusionName | str | None = None,
-        **options: Unpack[HybridOptions[VectorName, str, OtherValue]],
-    ) -> SelfAggregate:
-        """Aggregate the results of a hybrid search, to get its total and facets.
-
-        With `depth`, the query aggregates exactly the objects that you get by paging through the same search. A vector
-        search matches every object, so the total is `depth` unless a filter or `max_vector_distance` leaves fewer
-        objects.
-
-        `with_object_limit` aggregates that many of the best results. With neither, the server aggregates the best 100
-        results of the keyword search together with the best 100 of the vector search.
-        """
-        names = self._names(properties, "hybrid")
-        return super().with_hybrid(query, alpha, vector, names, fusion_type=fusion_type, **options)
-
-    def _fitted(self) -> Flow[Self]:
-        query = yield from super()._fitted()
-        if not self._selects_count():  # every row gets a count, but prints it only if the program has asked for it
-            return query.copy().with_meta_count()
-        return query
-
-    def _selects_count(self) -> bool:
-        """Return True if the program asks for the count. A query without metrics or groups asks for nothing else."""
-        return self._count or not self._fields
-
-    def _read(self, answer: JsonObject) -> list[Aggregated[A]]:
-        rows = _rows(answer, "Aggregate", self._class_name)
-        return [Aggregated(row, shows_count=self._selects_count()) for row in rows]
-
-
-if TYPE_CHECKING:
-    AggregateClauses = clauses.TypedAggregateClauses
-else:
-    AggregateClauses = TypedAggregateQuery
-
-
-class TypedAggregate(
-    AggregateClauses[A, VectorName], GraphQL["list[Aggregated[A]]"], Generic[A, VectorName, Tenancy_co, Checks_co]
-):
-    """A query for metrics of a typed class. The result has one row, or one for each group."""
-
-    if TYPE_CHECKING:
-
-        def __checks__(self) -> Checks_co: ...
-
-    # mypy needs `self: Self`, as in `TypedGet`.
-    @overload  # type: ignore[override]
-    def with_tenant(self: ReadyQuery, tenant: str) -> ReadyQuery: ...
-    @overload
-    def with_tenant(self: Self, tenant: str) -> TypedAggregate[A, VectorName, Ready, Checks_co]: ...
-    def with_tenant(self, tenant: str) -> Any:
-        """Aggregate the objects of one tenant. Required for multi-tenant classes."""
-        return super().with_tenant(tenant)
-
-    def do(self: TypedAggregate[A, Any, Ready]) -> list[Aggregated[A]]:
-        """Run the query and return the metrics. Raises `WeaviateGraphQLError` if the server reports errors."""
-        return super().do()
-
-
 def _expanded(item: Any, model: type[Model]) -> list[Selectable[Any]]:
     """Expand one item of a selection into a list of properties. A single property gives a list of itself.
 
@@ -974,39 +589,3 @@ def _selection_error(model: type[Model], selected: object) -> TypeError:
 def _is_class(item: object, model: type[Model]) -> bool:
     """Return True for the queried class, and for the class from which `with_class_name` made it."""
     return item is model or (isinstance(item, type) and item is original_of(model))
-
-
-def _metrics(given: Any, method: str) -> list[Metric[Any, Any]]:
-    """Return a metric, or several, as a list."""
-    metrics: list[Any] = list(given) if hasattr(given, "__iter__") else [given]
-    if not all(isinstance(each, Metric) for each in metrics):
-        raise TypeError(f"{method} takes metrics such as Article.word_count.agg.mean, {given!r} was given")
-    return metrics
-
-
-def _class_name(model: type[Model]) -> str:
-    if not issubclass(model, Model):  # pyright: ignore[reportUnnecessaryIsInstance]
-        raise TypeError(f"class_name must be str or a typed class, {model!r} was given")
-    return model.__collection__
-
-
-def _rows(answer: JsonObject, root: str, name: str) -> list[JsonObject]:
-    data: JsonObject = answer.get("data") or {}
-    by_name: JsonObject = data.get(root) or {}
-    rows: list[JsonObject] | None = by_name.get(name)
-    return rows or []
-
-
-def _near_object(neighbor: Neighbor, class_name: str) -> UUID | NearObject | AnyDict:
-    """Convert a typed object or `Ref` to its uuid, or to a beacon if it is not of `class_name`. Keep other values."""
-    if not isinstance(neighbor, (Model, Ref)):
-        return neighbor
-    if isinstance(neighbor, Ref):
-        uuid = neighbor.id
-        collection = neighbor.collection
-    else:
-        uuid = uuid_of(neighbor)
-        collection = type(neighbor).__collection__
-    if collection == class_name:
-        return uuid
-    return beacon_of(uuid, collection)
