@@ -625,8 +625,9 @@ def test_hidden_objects_with_a_value_do_not_match_is_null(server, monkeypatch):
         name = memory.__collection__
         for properties in {"_source": "a"}, {"_source": "b"}, {}:
             client.data_object.create(properties, name)
-        query = client.query.aggregate(name).with_where(
-            {"path": ["_source"], "operator": "IsNull", "valueBoolean": True}
-        )
+        without_source = {"path": ["_source"], "operator": "IsNull", "valueBoolean": True}
 
-        assert query.with_meta_count().do()["data"]["Aggregate"][name] == [{"meta": {"count": 1}}]
+        # All three have expired. A count shows them only until the server's next full second, and a delete always.
+        results = client.batch.delete_objects(name, without_source, dry_run=True)["results"]
+
+        assert results["matches"] == 1
