@@ -10,7 +10,7 @@ from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.starts_server("1.30")
 
-OLDER_SERVERS = ROOT / "docs" / "reference" / "older-servers.md"
+SERVER_BUGS = ROOT / "docs" / "reference" / "server-bugs.md"
 PROTECTED = [
     Case("data_object.export", "QUORUM"),
     Case("data_object.iterate:where", "ALL"),
@@ -51,7 +51,7 @@ def test_a_read_after_a_batch_of_references_leaves_every_replica_whole(notes):
 
 
 def test_the_manual_finds_damaged_objects_and_its_advice_restores_them(notes):
-    [program] = (text for _, code in blocks(OLDER_SERVERS) if "def find_damaged" in (text := "\n".join(code)))
+    [program] = (text for _, code in blocks(SERVER_BUGS) if "def find_damaged" in (text := "\n".join(code)))
     names = {}
     exec(program, names)
     name = notes.classes[TO_RESTORE]
