@@ -1,4 +1,4 @@
-"""Reads the upgrade steps of the changelog, and `breaks.toml`, which takes them as edits of recorded programs."""
+"""Reads the upgrade steps of docs/upgrading.md, and `breaks.toml`, which takes them as edits of recorded programs."""
 
 import re
 import tomllib
@@ -7,18 +7,21 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tests.releases.releases import HERE
+from tests.support.paths import ROOT
+from weaviate._core.arguments import release_numbers
 
-UPGRADE_SECTION = re.compile(r"^### What you must change\n(.*?)(?=^###? |\Z)", re.M | re.S)
+UPGRADE_PAGE = ROOT / "docs" / "upgrading.md"
+UPGRADE_SECTION = re.compile(r"^### Change your code\n(.*?)(?=^###? |\Z)", re.M | re.S)
 ADVICE = """\
 A program that follows the manual of the last release keeps working. If users gain from this break, add the upgrade
-step to CHANGELOG.md, and an entry to tests/releases/breaks.toml."""
+step to docs/upgrading.md, and an entry to tests/releases/breaks.toml."""
 
 
 @dataclass(frozen=True)
 class Break:
-    """An upgrade step of the changelog, as an edit of one recorded file."""
+    """An upgrade step, as an edit of one recorded file."""
 
-    changelog: str
+    step: str
     file: str
     old: str
     new: str
@@ -44,13 +47,13 @@ def upgraded(release: Path, file: str, breaks: Iterable[Break]) -> str:
     return text
 
 
-def upgrade_steps(changelog: str) -> list[str]:
-    """Return the bullets under "What you must change"."""
-    return re.findall(r"^\* (.*)", "".join(UPGRADE_SECTION.findall(changelog)), re.M)
+def upgrade_steps(page: str, since: str = "0.0.0") -> list[str]:
+    """Return the items under "Change your code" whose version is later than `since`."""
+    items = re.findall(r"^\* ([\d.]+)(.*)", "".join(UPGRADE_SECTION.findall(page)), re.M)
+    return [step for version, step in items if release_numbers(version) > release_numbers(since)]
 
 
-def unannounced(breaks: Iterable[Break], changelog: str, version: str) -> list[Break]:
+def unannounced(breaks: Iterable[Break], page: str, version: str) -> list[Break]:
     """Return the entries whose phrase is not among the upgrade steps that came after `version`."""
-    since_the_release, _, _ = changelog.partition(f"\n## {version} ")
-    steps = "\n".join(upgrade_steps(since_the_release))
-    return [entry for entry in breaks if not entry.changelog.strip() or entry.changelog not in steps]
+    steps = "\n".join(upgrade_steps(page, since=version))
+    return [entry for entry in breaks if not entry.step.strip() or entry.step not in steps]

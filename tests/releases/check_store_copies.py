@@ -18,7 +18,7 @@ from shared import IDS, METADATA, TEXTS, recorded_requests
 
 from weaviate.frameworks import haystack, langchain
 
-UPGRADE_NOTES = Path(__file__).parents[2] / "CHANGELOG.md"
+UPGRADE_NOTES = Path(__file__).parents[2] / "docs" / "upgrading.md"
 EMBEDDING = DeterministicFakeEmbedding(size=4)
 EAST = [1.0, 0.0, 0.0, 0.0]
 FILES = [{"source": "report.pdf"}, {"source": "2025/report.pdf"}]

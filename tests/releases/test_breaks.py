@@ -1,19 +1,18 @@
-"""Each entry of `breaks.toml` has its step in the changelog, marks a real break, and excuses nothing else."""
+"""Each entry of `breaks.toml` has its step on the page for upgrades, marks a real break, and excuses nothing else."""
 
 from dataclasses import replace
 
 import pytest
 
-from tests.releases.breaks import BREAKS, Break, parse_breaks, unannounced
+from tests.releases.breaks import BREAKS, UPGRADE_PAGE, Break, parse_breaks, unannounced
 from tests.releases.recorded_programs import failures, needless
 from tests.releases.releases import LAST
-from tests.support.paths import ROOT
 
 
-def test_each_listed_break_has_its_upgrade_step_in_the_changelog():
-    changelog = ROOT.joinpath("CHANGELOG.md").read_text("utf-8")
+def test_each_listed_break_has_its_upgrade_step():
+    page = UPGRADE_PAGE.read_text("utf-8")
 
-    assert unannounced(BREAKS, changelog, LAST.name) == [], 'quote a bullet under "What you must change"'
+    assert unannounced(BREAKS, page, LAST.name) == [], 'quote an item under "Change your code"'
 
 
 @pytest.mark.tools
@@ -39,32 +38,25 @@ print(client.is_ready())  # yes
 """
 RENAMED = Break("Call `create`", "pages/guide.md", "data_object.add(", "data_object.create(")
 PRINTED = Break("returns a bool", "pages/guide.md", "# yes", "# True")
-CHANGELOG = """\
-# Changelog
+UPGRADE = """\
+# Upgrade
 
-## Unreleased
+## Writes
 
-### What you must change
+### Change your code
 
-#### Writes
+* 1.10.0: `add` is gone. Call `create` instead.
+* 1.0.0: Pass a tenant.
 
-* `add` is gone. Call `create` instead.
+### Smaller changes
 
-### Other changes
+* 1.10.0: `is_ready` returns a bool.
 
-* `is_ready` returns a bool.
+## Queries
 
-## 1.1.0 - 2027-02-01
+### Change your code
 
-### What you must change
-
-* Pass a list.
-
-## 1.0.0 - 2027-01-01
-
-### What you must change
-
-* Pass a tenant.
+* 1.1.0, silent: Pass a list.
 """
 
 
@@ -77,7 +69,7 @@ def release(tmp_path):
 
 
 def test_an_entry_is_read_from_its_table():
-    text = '[[break]]\nchangelog = "returns a bool"\nfile = "pages/guide.md"\nold = "# yes"\nnew = "# True"\n'
+    text = '[[break]]\nstep = "returns a bool"\nfile = "pages/guide.md"\nold = "# yes"\nnew = "# True"\n'
 
     assert parse_breaks(text) == [PRINTED]
     with pytest.raises(AssertionError, match=r"begins with \[\[break\]\]"):
@@ -163,6 +155,6 @@ def test_an_entry_can_change_the_result_of_an_import(release):
     ],
 )
 def test_a_phrase_must_be_in_an_upgrade_step_since_the_recorded_release(phrase, is_announced):
-    entry = replace(RENAMED, changelog=phrase)
+    entry = replace(RENAMED, step=phrase)
 
-    assert unannounced([entry], CHANGELOG, "1.0.0") == ([] if is_announced else [entry])
+    assert unannounced([entry], UPGRADE, "1.0.0") == ([] if is_announced else [entry])

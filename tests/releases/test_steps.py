@@ -1,15 +1,14 @@
-"""`steps.toml` names a test for each upgrade step of the changelog."""
+"""`steps.toml` names a test for each upgrade step of docs/upgrading.md."""
 
 import tomllib
 
 import pytest
 
-from tests.releases.breaks import upgrade_steps
+from tests.releases.breaks import UPGRADE_PAGE, upgrade_steps
 from tests.releases.releases import HERE
 from tests.support.named_tests import exists
-from tests.support.paths import ROOT
 
-STEPS = upgrade_steps(ROOT.joinpath("CHANGELOG.md").read_text("utf-8"))
+STEPS = upgrade_steps(UPGRADE_PAGE.read_text("utf-8"))
 TESTS = tomllib.loads(HERE.joinpath("steps.toml").read_text("utf-8"))
 
 

@@ -1,4 +1,4 @@
-"""Programs of 0.23.0 after a step of the changelog. `steps.toml` also names the tests of steps in other folders."""
+"""Programs of 0.23.0 after an upgrade step. `steps.toml` also names the tests of steps in other folders."""
 
 import csv
 from importlib import import_module
