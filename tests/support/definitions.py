@@ -1,5 +1,6 @@
 """Short ways to write uuids and properties, and to read results."""
 
+import math
 from typing import Any
 from uuid import UUID
 
@@ -48,6 +49,11 @@ def rows(query):
 
 def ids(objects):
     return [item["id"] for item in objects]
+
+
+def cosine_distance(first, second):
+    product = sum(a * b for a, b in zip(first, second, strict=True))
+    return 1 - product / math.hypot(*first) / math.hypot(*second)
 
 
 def text(name="text"):

@@ -18,6 +18,10 @@ def where(name, operator, value):
     }
 
 
+def joined(operator, *operands):
+    return {"operator": operator, "operands": list(operands)}
+
+
 def all_of(*operands):
     return {"operator": "And", "operands": list(operands)}
 

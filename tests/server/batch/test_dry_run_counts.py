@@ -7,6 +7,7 @@ import httpx
 import pytest
 
 import weaviate
+from tests.support.client_fixtures import own_server_client
 from tests.support.definitions import prop
 from tests.support.expiring_classes import NO_CLEAN_UP, typed
 from tests.support.local_mode import IN_PROCESS
@@ -31,11 +32,7 @@ def url(url_with):
     return url_with({"QUERY_MAXIMUM_RESULTS": str(LIMIT), **NO_CLEAN_UP})
 
 
-@pytest.fixture
-def client(url):
-    with weaviate.Client(url) as client:
-        yield client
-        client.schema.delete_all()
+client = own_server_client()
 
 
 def create(client, *more, **settings):

@@ -19,7 +19,6 @@ from weaviate.exceptions import BatchError
 SCALARS = {"text": "a b", "int": 0, "number": 1.5, "boolean": False, "date": "2024-01-02T03:04:05Z", "uuid": ONE}
 LISTS = {f"{kind}[]": [value] for kind, value in SCALARS.items()}
 NESTABLE = SCALARS | LISTS | {"blob": "aGk=", "object": {"note": "a"}, "object[]": [{"note": "a"}]}
-DECLARED = ("title", "hours", "days", "pay", "steps")
 VECTORS = {"first": [1, 0], "second": [0, 1]}
 
 

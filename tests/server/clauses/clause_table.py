@@ -5,13 +5,13 @@ clause's meaning in an attribute, and a rule in `clause_rules.py` checks that me
 """
 
 import base64
-import math
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partialmethod
 
 from tests.search.modules import embedding
 from tests.server.clauses.offers import SELLERS, SERVER_NAMES, SIZE, VECTOR_NAMES, WORDS, draw_vector
+from tests.support.definitions import cosine_distance
 from weaviate import boost
 
 MEDIA_SEARCHES = [f"with_near_{kind}" for kind in ("audio", "depth", "image", "imu", "thermal", "video")]
@@ -339,8 +339,3 @@ class Draft:
     def with_object_limit(self):
         self.object_limit = self.draw.choice([3, 8])
         self._add("with_object_limit", self.object_limit)
-
-
-def cosine_distance(first, second):
-    product = sum(a * b for a, b in zip(first, second, strict=True))
-    return 1 - product / math.hypot(*first) / math.hypot(*second)

@@ -15,7 +15,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from tests.server.cluster_reads.cluster_data import CLIENTS, LAYOUTS, NESTED, TYPES, WORDS, draw_vector
-from tests.support.definitions import rows_in, uid
+from tests.support.definitions import cosine_distance, rows_in, uid
 from weaviate.exceptions import WeaviateBaseError, WeaviateGraphQLError
 
 SUBFIELDS = {
@@ -146,11 +146,6 @@ def draw_filter(draw):
     ]
     path, operator, value_type, value, matches = draw.choice(filters)
     return {"path": path.split(), "operator": operator, f"value{value_type}": value}, matches
-
-
-def cosine_distance(first, second):
-    product = sum(a * b for a, b in zip(first, second, strict=True))
-    return 1 - product / math.hypot(*first) / math.hypot(*second)
 
 
 class Read:

@@ -9,7 +9,6 @@ from operator import attrgetter
 
 import pytest
 
-import weaviate
 from tests.server.combinations.matrix_calls import failing_cells
 from tests.server.combinations.matrix_data import CLASSES, Stored, collected, new_object
 from tests.server.combinations.matrix_rules import refusals
@@ -25,6 +24,7 @@ from tests.server.combinations.matrix_table import (
 )
 from tests.server.combinations.workbench import MEMORY, messages, on_real_servers, workbench
 from tests.server.text_model import serving_model
+from tests.support.client_fixtures import local_client
 from tests.support.definitions import typed
 from weaviate.files.sources import FileOptions
 
@@ -45,10 +45,7 @@ def matrix():
         yield Matrix(bench)
 
 
-@pytest.fixture
-def client():
-    with weaviate.Client(MEMORY) as client:
-        yield client
+client = local_client()
 
 
 def keywords_of(method):

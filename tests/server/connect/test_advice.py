@@ -5,6 +5,7 @@ import re
 import pytest
 
 import weaviate
+from tests.support.client_fixtures import back_end_client
 
 pytestmark = pytest.mark.since("1.37")
 
@@ -13,9 +14,7 @@ TITLE = {"name": "title", "dataType": ["text"]}
 NEAR = {"vector": [1, 2]}
 
 
-@pytest.fixture
-def client(connect):
-    return connect(additional_config=weaviate.Config(raise_graphql_errors=True))
+client = back_end_client(raise_graphql_errors=True)
 
 
 @pytest.fixture

@@ -5,6 +5,7 @@ from uuid import UUID
 import pytest
 
 import weaviate
+from tests.support.filtered_writes import joined
 from weaviate import classes as wv
 from weaviate.exceptions import QueryValueError
 
@@ -18,10 +19,6 @@ FILES = ["a.pdf", "b.pdf", "report.pdf", "a.pdf"]
 
 def text(operator, value, *path):
     return {"path": list(path or ["source"]), "operator": operator, "valueText": value}
-
-
-def joined(operator, *operands):
-    return {"operator": operator, "operands": list(operands)}
 
 
 def below(number):

@@ -5,6 +5,7 @@ import pytest
 
 import weaviate
 from tests.server.migration.recall import COUNT, UNNAMED, DrawnVectors
+from tests.support.client_fixtures import own_server_client
 from tests.support.definitions import prop
 from tests.support.indexes import assert_searchable
 from tests.support.servers import NEWEST, since, wait_until_writable
@@ -24,11 +25,7 @@ def url(server, version):
     return server(version, {"CLUSTER_HOSTNAME": "compression"}).url
 
 
-@pytest.fixture
-def client(url):
-    with weaviate.Client(url) as client:
-        yield client
-        client.schema.delete_all()
+client = own_server_client()
 
 
 def note(compression):

@@ -5,6 +5,7 @@ import pytest
 import weaviate
 from tests.server.migration.two_models import TRANSFORMERS
 from tests.server.text_model import vector_of
+from tests.support.client_fixtures import own_server_client
 from tests.support.definitions import ONE, prop
 from tests.support.indexes import assert_searchable
 from tests.support.servers import NEWEST
@@ -21,11 +22,7 @@ def url(server, models):
     return server(NEWEST, models.server_settings(NEWEST)).url
 
 
-@pytest.fixture
-def client(url):
-    with weaviate.Client(url) as client:
-        yield client
-        client.schema.delete_all()
+client = own_server_client()
 
 
 def store_note(client, definition):

@@ -2,7 +2,7 @@
 
 import pytest
 
-import weaviate
+from tests.support.client_fixtures import back_end_client
 from tests.support.definitions import prop, rows
 
 pytestmark = pytest.mark.since("1.38")
@@ -11,9 +11,7 @@ MILLISECONDS = 1_700_000_000_000
 SMALL = {"path": ["number"], "operator": "LessThan", "valueInt": 10}
 
 
-@pytest.fixture
-def client(connect):
-    return connect(additional_config=weaviate.Config(repairs=False))
+client = back_end_client(repairs=False)
 
 
 def test_an_integer_beyond_32_bits_is_returned(client, make_class):

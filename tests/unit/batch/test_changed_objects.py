@@ -5,8 +5,9 @@ import json
 import pytest
 
 import weaviate
+from tests.support.client_fixtures import scripted_client
 from tests.support.definitions import ONE, THREE, TWO, prop, stored, uid
-from tests.support.stand_ins import META, NO_MESSAGES, URL, ScriptedLocalMode, answer
+from tests.support.stand_ins import META, URL, ScriptedLocalMode, answer
 from tests.unit.batch.fault_server import batch_on
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException
 
@@ -20,10 +21,7 @@ def server():
     return ScriptedLocalMode()
 
 
-@pytest.fixture
-def client(server):
-    with weaviate.Client(URL, transport=server, additional_config=NO_MESSAGES) as client:
-        yield client
+client = scripted_client(query_api="graphql")
 
 
 def objects_of(request):

@@ -5,6 +5,7 @@ import json
 import pytest
 
 from tests.support.definitions import stored, typed
+from tests.support.filtered_writes import joined
 from tests.support.server_versions import VersionStandIn
 from tests.support.stand_ins import DisguisedLocalMode, answer, disguised
 from weaviate.exceptions import UnexpectedStatusCodeException
@@ -46,10 +47,6 @@ def depots(proxy, **settings):
 
 def among(uuids, operator="ContainsAny"):
     return {"path": ["id"], "operator": operator, "valueText": uuids}
-
-
-def joined(operator, *operands):
-    return {"operator": operator, "operands": list(operands)}
 
 
 IN_BASEL = {

@@ -13,10 +13,9 @@ from weaviate.warnings import WeaviateWarning
 
 
 @pytest.fixture
-def client():
-    with weaviate.Client(":memory:") as client:
-        client.schema.ensure(typed_library)
-        yield client
+def client(client):
+    client.schema.ensure(typed_library)
+    return client
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,6 @@ from decimal import Decimal
 
 import pytest
 
-import weaviate
 from tests.support.definitions import ONE, declare, typed
 from tests.support.tools import generated_module
 
@@ -23,10 +22,9 @@ def post(request, tmp_path_factory):
 
 
 @pytest.fixture
-def client(post):
-    with weaviate.Client(":memory:") as client:
-        client.schema.ensure(post)
-        yield client
+def client(client, post):
+    client.schema.ensure(post)
+    return client
 
 
 def read_events(client, post):

@@ -2,7 +2,6 @@
 
 import pytest
 
-import weaviate
 from tests.support.definitions import ONE, TWO, prop, stored
 from tests.support.expiring_classes import typed
 from tests.support.tools import generated_module
@@ -16,11 +15,10 @@ Offer = typed(OFFER)
 
 
 @pytest.fixture
-def client():
-    with weaviate.Client(":memory:") as client:
-        client.schema.create({"classes": [PLAN, OFFER]})
-        client.schema.add_class_tenants(Plan, ["north", "south", "west"])
-        yield client
+def client(client):
+    client.schema.create({"classes": [PLAN, OFFER]})
+    client.schema.add_class_tenants(Plan, ["north", "south", "west"])
+    return client
 
 
 @pytest.fixture

@@ -2,11 +2,11 @@
 
 import pytest
 
-import weaviate
 from tests.server.text_model import MODULE, vector_of, vectors_of
+from tests.support.client_fixtures import scripted_client
 from tests.support.definitions import ONE, prop
 from tests.support.expiring_classes import typed
-from tests.support.stand_ins import URL, ScriptedLocalMode, answer
+from tests.support.stand_ins import ScriptedLocalMode, answer
 from weaviate.exceptions import BatchError
 
 OLD, NEW = [1.0, 2.0, 3.0, 4.0], [5.0, 6.0, 7.0, 8.0]
@@ -17,10 +17,7 @@ def server():
     return ScriptedLocalMode(vectorizer=vectors_of)
 
 
-@pytest.fixture
-def client(server):
-    with weaviate.Client(URL, transport=server) as client:
-        yield client
+client = scripted_client()
 
 
 def definition(module, *names):

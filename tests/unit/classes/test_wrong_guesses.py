@@ -2,18 +2,13 @@
 
 import pytest
 
-import weaviate
+from tests.support.client_fixtures import local_client
 from tests.support.paths import SCHEMA
 from tests.support.stand_ins import UUID
 from tests.typing.typed_library import Article, Category
 from weaviate.exceptions import QueryTypeError
 
-
-@pytest.fixture
-def client():
-    with weaviate.Client(":memory:") as client:
-        client.schema.create(SCHEMA)
-        yield client
+client = local_client(SCHEMA)
 
 
 def advice_for(owner, name):

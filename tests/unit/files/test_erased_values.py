@@ -9,6 +9,7 @@ import pandas as pd
 import pytest
 
 import weaviate
+from tests.support.client_fixtures import scripted_client
 from tests.support.cluster import CLASS, ClusterNode
 from tests.support.definitions import stored, typed, uid
 from tests.support.stand_ins import URL, DisguisedLocalMode, answer, disguised
@@ -68,10 +69,7 @@ def server():
     return DisguisedLocalMode()
 
 
-@pytest.fixture
-def client(server):
-    with server.client(query_api="graphql") as client:
-        yield client
+client = scripted_client(query_api="graphql")
 
 
 # The refusal, and its ways out

@@ -11,6 +11,7 @@ import pandas as pd
 import pytest
 
 import weaviate
+from tests.support.client_fixtures import local_client
 from tests.support.definitions import typed
 from tests.support.stand_ins import client_behind
 from weaviate.connect.transport import Response
@@ -28,10 +29,7 @@ WAVES = {"title": "Waves", "price": 12.5}
 SALT = {"title": "Salt", "price": 1200}
 
 
-@pytest.fixture
-def client(client):
-    client.schema.create_class(BOOK)
-    return client
+client = local_client(BOOK)
 
 
 @pytest.fixture

@@ -40,15 +40,14 @@ class Hit:
 
 
 @pytest.fixture
-def client():
+def client(client):
     """A client whose default tenant is "anna". Each of two tenants has the numbers 0 to 3."""
-    with weaviate.Client(":memory:") as client:
-        client.schema.create_class(DEFINITION)
-        client.schema.add_class_tenants("Order", ["anna", "ben"])
-        for name in "anna", "ben":
-            orders = [{"owner": name, "title": "sea", "n": n, "vector": [1, n]} for n in range(4)]
-            client.batch.import_objects(orders, "Order", tenant=name)
-        yield client.with_options(tenant="anna")
+    client.schema.create_class(DEFINITION)
+    client.schema.add_class_tenants("Order", ["anna", "ben"])
+    for name in "anna", "ben":
+        orders = [{"owner": name, "title": "sea", "n": n, "vector": [1, n]} for n in range(4)]
+        client.batch.import_objects(orders, "Order", tenant=name)
+    return client.with_options(tenant="anna")
 
 
 @pytest.fixture

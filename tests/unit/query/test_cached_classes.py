@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.support.client_fixtures import scripted_client
 from tests.support.definitions import rows, typed
 from tests.support.stand_ins import DisguisedLocalMode, answer
 from weaviate.connect import server_apis
@@ -35,9 +36,7 @@ def server():
     return server
 
 
-@pytest.fixture
-def client(server):
-    return server.client(query_api="graphql")
+client = scripted_client(query_api="graphql")
 
 
 def sorted_page(client, name="Offer"):

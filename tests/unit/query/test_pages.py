@@ -5,6 +5,7 @@ import re
 
 import pytest
 
+from tests.support.client_fixtures import scripted_client
 from tests.support.definitions import rows, typed, uid
 from tests.support.stand_ins import DisguisedLocalMode, answer
 from weaviate import classes as wv
@@ -42,9 +43,7 @@ def server():
     return server
 
 
-@pytest.fixture
-def client(server):
-    return server.client(query_api="graphql")
+client = scripted_client(query_api="graphql")
 
 
 def sent_for(server, call):

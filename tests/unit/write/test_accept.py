@@ -5,6 +5,7 @@ import pickle
 import pytest
 
 import weaviate
+from tests.support.client_fixtures import local_client
 from tests.support.definitions import ONE, stored, typed
 from tests.support.stand_ins import URL, DisguisedLocalMode
 
@@ -18,10 +19,7 @@ class Server(DisguisedLocalMode):
         return Server, ()
 
 
-@pytest.fixture
-def client(client):
-    client.schema.create_class({"class": "Part", "properties": typed(serial="int")})
-    return client
+client = local_client({"class": "Part", "properties": typed(serial="int")})
 
 
 def test_only_the_copy_accepts_the_harm(client):

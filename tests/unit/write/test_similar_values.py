@@ -6,6 +6,7 @@ import numpy as np
 import pytest
 
 import weaviate
+from tests.support.client_fixtures import scripted_client
 from tests.support.definitions import ONE, declare, prop, stored, typed
 from tests.support.stand_ins import DisguisedLocalMode
 from tests.support.tools import generated_module
@@ -37,11 +38,7 @@ def server():
     return DisguisedLocalMode()
 
 
-@pytest.fixture
-def client(server):
-    client = server.client()
-    client.schema.create_class(SITE)
-    return client
+client = scripted_client(SITE)
 
 
 def create(client, values):
