@@ -20,6 +20,7 @@ from tests.support.shared_work import locked
 
 TUTORIAL = ROOT / "docs" / "tutorial.md"
 RECIPES = ROOT / "docs" / "recipes"
+EXAMPLE_RECIPES = ROOT / "examples" / "recipes"
 ADDRESS = "http://localhost:8080"
 FILE_NAME = re.compile(r"# (\S+\.\w+)(, continued)?")
 MYPY_CACHE = ROOT / ".mypy_cache" / "projects"

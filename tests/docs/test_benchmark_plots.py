@@ -96,7 +96,7 @@ def test_the_tables_are_those_of_the_recorded_run(path):
 
 def test_the_ratios_of_pages_are_those_of_the_recorded_run():
     run = json.loads((recorded_runs.ROOT / "benchmarks/results/pages.json").read_text())
-    page = (recorded_runs.ROOT / "docs/performance.md").read_text("utf-8")
+    page = (recorded_runs.ROOT / "benchmarks/README.md").read_text("utf-8")
 
     assert recorded_runs.with_pages(page.replace("| a sorted page |", "| outdated |"), run) == page
 
@@ -119,7 +119,7 @@ def test_a_wrong_answer_of_version_4_at_any_distance_is_marked():
     [
         ("hybrid", "benchmarks/README.md", "a page at depth 100"),
         ("distant", "benchmarks/README.md", "100 searches at once, 200 ms away"),
-        ("sorts", "docs/performance.md", "300,000 objects, cheapest first"),
+        ("sorts", "benchmarks/README.md", "300,000 objects, cheapest first"),
     ],
 )
 def test_the_times_are_those_of_the_recorded_run(name, path, row):

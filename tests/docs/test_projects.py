@@ -16,7 +16,7 @@ from weaviate.local import serve
     "page",
     [
         projects.RECIPES / "documents-to-answers.md",
-        projects.RECIPES / "search-tool.md",
+        projects.EXAMPLE_RECIPES / "search-tool.md",
         projects.RECIPES / "nightly-sync.md",
     ],
     ids=lambda page: page.stem,

@@ -25,7 +25,7 @@ ARGUMENTS = {"words": "high tide", "where": {"path": ["topic"], "operator": "Equ
 @pytest.fixture
 def search_articles(tmp_path, monkeypatch):
     """Yield the recipe's search tool, for a customer with one long article."""
-    projects.save_files(projects.RECIPES / "search-tool.md", tmp_path)
+    projects.save_files(projects.EXAMPLE_RECIPES / "search-tool.md", tmp_path)
     monkeypatch.chdir(tmp_path)
     monkeypatch.syspath_prepend(tmp_path)
     monkeypatch.setenv("LANGSMITH_TRACING", "false")  # a developer's settings must not send traces anywhere

@@ -18,7 +18,7 @@ def test_the_spark_example_runs(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     rows = [{"title": title, "embedding": [0.5, 1]} for title in ("Tides", "Currents", "Waves")]
     pq.write_table(pa.Table.from_pylist(rows), "articles.parquet")
-    examples = (code for _, code in blocks(ROOT / "docs/recipes/cluster-import.md", ("python no-run",)))
+    examples = (code for _, code in blocks(ROOT / "examples/recipes/cluster-import.md", ("python no-run",)))
     (example,) = (code for code in examples if any("pyspark" in line for line in code))
 
     with local_mode.serving({}) as url:

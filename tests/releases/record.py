@@ -56,7 +56,7 @@ def record_pages(folder: Path, checkout: Path) -> None:
     """Write the examples of the documentation, and the modules that they import."""
     pages = folder / "pages"
     pages.mkdir(exist_ok=True)
-    for page in [checkout / "README.md", *sorted(checkout.glob("docs/**/*.md"))]:
+    for page in [checkout / "README.md", *checkout.glob("docs/**/*.md"), *checkout.glob("examples/recipes/*.md")]:
         text = page.read_text("utf-8")
         if RUNNABLE.search(text) and not re.search(r"^import (ray|aiohttp|memories)", text, re.M):
             pages.joinpath(page.name).write_text(reduced(page), "utf-8")

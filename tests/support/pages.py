@@ -9,7 +9,12 @@ import weaviate
 from tests.support.paths import ROOT
 from weaviate.local import HashingVectorizer, echo_generator, serve, word_reranker
 
-PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted(ROOT.glob("docs/**/*.md"))]
+PAGES = [
+    ROOT / "README.md",
+    ROOT / "CONTRIBUTING.md",
+    *sorted(ROOT.glob("docs/**/*.md")),
+    *sorted(ROOT.glob("examples/recipes/*.md")),
+]
 LIBRARY_SCHEMA = ROOT / "docs" / "library.schema.json"
 PASSAGES_SCHEMA = ROOT / "docs" / "passages.schema.json"
 ADDRESS = re.compile(r'":memory:"(?=.*# or "http://localhost:8080")|"http://localhost:8080"')

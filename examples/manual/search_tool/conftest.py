@@ -1,4 +1,4 @@
-"""The fixture for docs/recipes/search-tool.md. The model must never see the draft or the second customer."""
+"""The fixture for examples/recipes/search-tool.md. The model must never see the draft or the second customer."""
 
 import os
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""Tests for the project of docs/recipes/search-tool.md. They call its tools through an MCP client."""
+"""Tests for the project of examples/recipes/search-tool.md. They call its tools through an MCP client."""
 
 import asyncio
 import json

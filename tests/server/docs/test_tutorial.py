@@ -63,7 +63,7 @@ def test_the_tests_of_the_recipe_pass(server, version, settings, tmp_path):
 
 @pytest.mark.parametrize(("version", "settings"), SERVERS)
 def test_the_tests_of_the_search_tool_pass(server, version, settings, tmp_path):
-    page = projects.RECIPES / "search-tool.md"
+    page = projects.EXAMPLE_RECIPES / "search-tool.md"
     projects.save_files(page, tmp_path)
     generate(tmp_path)
 
