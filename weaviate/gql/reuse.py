@@ -6,7 +6,7 @@ another:
 * A builder is built until it is sent, or until a second thread, greenlet or task uses it. A tenant or filter that is
   added later goes only into the next call or copy of a caller who has named it, and into later ones until the function
   that has named it returns. After that, the worker of a pool may serve another request.
-* It takes one filter by `with_where`, and one value for each clause in `_ONE_VALUE`.
+* It takes one filter by `with_where`, and one value for each clause with a `second_value` in `clause_traits.py`.
 * From the call that sends it, only its page can change. After `count`, the clauses that were not counted can too.
 * If that call fails, the builder can be corrected. Only the filter and the sort that it sent take no additions.
 * A thread does not send the page that another thread has put in place of its own.
@@ -32,6 +32,7 @@ from typing import Any
 from graphql import ValueNode
 
 from weaviate.exceptions import QueryValueError
+from weaviate.gql.clause_traits import CLAUSES
 from weaviate.gql.where import differs_only_in_values, has_filter, is_same_filter
 from weaviate.warnings import _caller  # pyright: ignore[reportPrivateUsage]
 
@@ -39,13 +40,7 @@ SELECTION = "selection"
 """The name for all clauses that select something, such as `with_additional`."""
 
 _PAGE = ("after", "limit", "offset")
-_ONE_VALUE = {
-    "bm25": "use query.copy().with_bm25(...)",
-    "boost": "pass all conditions to one with_boost, or use query.copy().with_boost(...)",
-    "groupBy": "a query groups by one property, so group a query.copy() by the other",
-    "hybrid": "use query.copy().with_hybrid(...)",
-    "tenant": "use query.copy().with_tenant(...)",
-}
+_ONE_VALUE = {name: clause.second_value for name, clause in CLAUSES.items() if clause.second_value}
 """The clauses that take no second value, each with the advice for a program that gives one."""
 _ADDED_UP = ("sort", "where")
 

@@ -48,12 +48,17 @@ def _real_methods(sources: Sources, kind: str) -> tuple[dict[str, Signature], di
     typed |= sources.methods(f"classes.queries.typed_{kind.lower()}", f"Typed{kind}Query")
     listed = {*SEARCHES, *CLAUSES[kind], *(name for names in EXEMPT.values() for name in names)}
     for name, definitions in (by_name | typed).items():
-        if definitions[-1].returns == "Self" and name not in listed:
+        if definitions[-1].returns == "Self" and name not in listed and not _takes_only_numbers(definitions[-1]):
             raise CodegenError(f"{kind}Query.{name} has no types: add it to CLAUSES or to EXEMPT in the clause table")
     return (
         {name: definitions[-1].replaced("VectorName", "str") for name, definitions in by_name.items()},
         {name: _documented(definitions[-1], by_name.get(name)) for name, definitions in typed.items()},
     )
+
+
+def _takes_only_numbers(method: Signature) -> bool:
+    """Return True if a clause takes no name or dict that a checker could compare with the class."""
+    return all({*item.type.split(" | ")} <= {"None", "bool", "float", "int"} for item in method.parameters)
 
 
 def _documented(method: Signature, overridden: list[Signature] | None) -> Signature:

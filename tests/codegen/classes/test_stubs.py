@@ -98,7 +98,7 @@ def generate_with(tmp_path, old, new):
 @pytest.mark.stress
 def test_a_clause_must_be_checked_or_exempt(tmp_path):
     with pytest.raises(CodegenError, match=r"GetQuery\.with_colors has no types: add it to CLAUSES or to EXEMPT"):
-        generate_with(tmp_path, "def with_autocut(", "def with_colors(")
+        generate_with(tmp_path, "def with_group_by(", "def with_colors(")
 
 
 @pytest.mark.stress

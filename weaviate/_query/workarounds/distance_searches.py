@@ -13,6 +13,7 @@ from weaviate._query.workaround import Workaround
 from weaviate._server.error_texts import lower_limit
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES
 from weaviate.connect.repeatable import PAID_FIELDS
+from weaviate.gql.clause_traits import Trait, clauses_with
 from weaviate.search.fields import SelectedField, new_field
 from weaviate.search.generative import with_shared_settings
 from weaviate.search.thresholds import (
@@ -28,7 +29,7 @@ from weaviate.warnings import Warnings
 
 _SCORE = new_field("score", key="_score")
 
-_WHOLE_RESULT_ARGUMENTS = frozenset({"autocut", "group", "groupBy"})
+_WHOLE_RESULT_ARGUMENTS = clauses_with(Trait.CUTS, Trait.GROUPS)
 """The arguments that work on the whole result. They need the number of objects within the distance as the limit."""
 
 
@@ -130,7 +131,7 @@ class _LaterModules:
         if not tasks <= {"groupedResult", "singleResult"}:  # an argument of a newer server may belong to either query
             return False
         is_for_each = any(item.name == "rerank" or "singleResult" in item.arguments for item in _paid_fields(query))
-        return is_for_each and len(_additional(query)) == 1 and query.arguments.keys().isdisjoint({"group", "groupBy"})
+        return is_for_each and len(_additional(query)) == 1 and not query.has_groups
 
     def has_uuids(self, rows: Rows) -> bool:
         """Return True if all rows have the uuid that `search` selects."""

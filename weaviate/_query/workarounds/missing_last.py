@@ -42,8 +42,6 @@ type _Flow[T] = Generator[FlowStep | StagedQuery | ClassRequest, Any, T]
 _ROWS_TO_SKIP = 100
 """Reading up to this many whole rows that are not on the page costs less than a request for the page's objects."""
 
-_GROUPS = frozenset({"group", "groupBy"})
-
 
 class AscendingSort(Workaround):
     """Put the objects without a value last in a list that ascends by a number or date.
@@ -75,7 +73,7 @@ class AscendingSort(Workaround):
         if not request.keys[0].get("order"):  # the server can't sort by an index without one
             request = request.changed(sort=[sort_key(name), *request.own_keys[1:]])
         page = _Page(request.changed(limit=limit), name, definition, self.server)
-        is_plain = not request.calls_models and _GROUPS.isdisjoint(request.arguments)
+        is_plain = not request.calls_models and not request.has_groups
         if is_plain and not (yield from _may_filter(request, definition, self.server)):
             return (yield from page.rows(request)) or []
         if is_plain and request.offset <= _ROWS_TO_SKIP:
@@ -177,7 +175,7 @@ class _Page:
         request = self._request
         where, keys = narrowed(request.where, by_uuids(uuids)), without_index(request.own_keys)
         page = request.changed(where=where, sort=keys, offset=None, limit=len(uuids))
-        if not (request.calls_models and _GROUPS.isdisjoint(request.arguments)):
+        if request.has_groups or not request.calls_models:
             return (yield from _missing_last(page, self._name))
         selection = PageSelection(page, {})  # a grouped task would read the property if the request selected it
         objects = yield from rows_of(selection.objects_query)

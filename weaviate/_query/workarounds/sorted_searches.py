@@ -49,7 +49,7 @@ class NearestOfShards(Workaround[StagedQuery, JsonObject]):
 def _sorts_nearest(request: ClassRequest) -> bool:
     """Return True for a sorted vector search that has no tenant, and whose limit counts objects."""
     arguments = request.arguments
-    is_plain = arguments.keys().isdisjoint({"group", "groupBy", "tenant"})
+    is_plain = not request.has_groups and "tenant" not in arguments
     return request.kind == "Get" and request.is_sorted_search and is_plain and not asks_for_all(arguments)
 
 

@@ -1,4 +1,4 @@
-"""The rules for the clauses that a query needs and may have, so that `page()` can give its exact total."""
+"""The clauses that a query needs and may have, so that `count()` and `page()` can give its exact total."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -7,14 +7,34 @@ from graphql import ValueNode, value_from_ast_untyped
 
 from weaviate._query.workarounds.keyword_aggregates import check_keyword_search
 from weaviate.exceptions import QueryValueError
+from weaviate.gql.clause_traits import Trait, clauses_with
 from weaviate.gql.searches import ALL_SEARCHES, DEPTH_SEARCHES
 from weaviate.search.thresholds import has_threshold
 from weaviate.types import JsonObject
 
-_CLAUSES = {"after", "autocut", "boost", "consistencyLevel", "limit", "offset", "sort", "tenant", "where"}
-_OF_PAGES = _CLAUSES | (ALL_SEARCHES - {"ask"})
+COUNTED = clauses_with(Trait.COUNTED)
+"""The arguments with which an aggregate finds the same objects as the pages of a query."""
+
+_OF_COUNTS = clauses_with(Trait.COUNTED, Trait.KEEPS_TOTAL)
+_OF_PAGES = _OF_COUNTS | {"autocut"} | (ALL_SEARCHES - {"ask"})
+"""`page()` can also count the results of a ranking. `needs_ranking` has the conditions for these further arguments."""
 
 _ENDS = frozenset({"certainty", "depth", "distance", "maxVectorDistance"})
+
+
+def counted_arguments(arguments: Mapping[str, ValueNode]) -> dict[str, ValueNode]:
+    """Return the arguments of the aggregate that counts all pages. Raises `QueryValueError` if there is none."""
+    if others := arguments.keys() - _OF_COUNTS:
+        raise QueryValueError(
+            f"count() can't count a query with {min(others)}, because the server has no exact total for it: "
+            "set a limit, and take len() of the result of do()"
+        )
+    for name, value in arguments.items():
+        needs_depth = name in DEPTH_SEARCHES and name != "bm25"  # the others match every object
+        if needs_depth and "depth" not in value_from_ast_untyped(value):
+            method = name.replace("near", "near_").lower()
+            raise QueryValueError(f"count() needs the depth of a {name} search, as in with_{method}(..., depth=1000)")
+    return {name: value for name, value in arguments.items() if name in COUNTED}
 
 
 def needs_ranking(arguments: Mapping[str, ValueNode]) -> bool:

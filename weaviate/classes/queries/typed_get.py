@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Container, Sequence
 from typing import TYPE_CHECKING, Any, Generic, Self, TypeAlias, TypeVar, Unpack, cast, overload
 
-from graphql import DocumentNode, FieldNode, ObjectValueNode, SelectionNode, ValueNode, value_from_ast_untyped
+from graphql import DocumentNode, FieldNode, ObjectValueNode, SelectionNode
 
 from weaviate._core.objects import EXTRA_KEYS_IN_RESULTS
 from weaviate._query.conditions import listed
@@ -21,7 +21,7 @@ from weaviate.classes.implied_uuids import Place, places_without_uuid, uuid_sele
 from weaviate.classes.property import original_of
 from weaviate.classes.property_paths import Selectable, own_name
 from weaviate.classes.queries.aggregated import Aggregated, Page
-from weaviate.classes.queries.total_rules import needs_ranking
+from weaviate.classes.queries.total_rules import COUNTED, counted_arguments, needs_ranking
 from weaviate.classes.queries.typed_aggregate import TypedAggregate, TypedAggregateQuery, metric_list
 from weaviate.classes.queries.typed_class_query import (
     Checks_co,
@@ -49,12 +49,13 @@ from weaviate.connect.connection import BaseConnection
 from weaviate.connect.flow import Flow, OneDeadline
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.builder import AnyName, GraphQL, VectorName
+from weaviate.gql.clause_traits import Trait, clauses_with
 from weaviate.gql.document import field_node, fields_of, query_document
 from weaviate.gql.execute import QuerySettings
 from weaviate.gql.get import GetQuery, is_reference_or_additional
 from weaviate.gql.searches import (
     ALL_SEARCHES,
-    DEPTH_SEARCHES,
+    SCORED_SEARCHES,
     SEARCHES,
     HybridFusion,
     HybridOptions,
@@ -83,19 +84,15 @@ OtherText = TypeVar("OtherText", bound=str, default=AnyName)
 Selection: TypeAlias = Sequence[Selectable[A] | Path[A] | type[A]] | Selectable[A]
 """The properties to select. A class, or a path such as `.on(Author)`, selects its uuid and its default properties."""
 
-_NEED_MORE_RESULTS = SEARCHES | {"autocut", "bm25", "boost", "group", "groupBy", "mmr"}
+_NEED_MORE_RESULTS = (ALL_SEARCHES - {"hybrid"}) | clauses_with(Trait.CUTS, Trait.GROUPS, Trait.RERANKS)
 """The arguments with which a limit of 1 can change the first result.
 
-A vector search sorts, combines target vectors and rescores compressed vectors only within its limit.
+A vector search sorts, combines target vectors and rescores compressed vectors only within its limit. A hybrid search
+ranks 100 results at any lower limit.
 """
 
-_COUNTED = frozenset({*DEPTH_SEARCHES, "tenant", "where"})
-"""The arguments with which an aggregate finds the same objects as the pages of a query."""
-
-_FIXED_BY_COUNT = _COUNTED | ALL_SEARCHES
+_FIXED_BY_COUNT = COUNTED | ALL_SEARCHES
 """The clauses that would change a total. A query can still be sorted after `count`, for example."""
-
-_IGNORED_BY_COUNT = frozenset({"after", "boost", "consistencyLevel", "limit", "offset", "sort"})
 
 _STORED_AS_STRINGS = frozenset({"blob", "blobHash", "date", "text", "uuid"})
 """The data types whose values a reranker receives."""
@@ -359,7 +356,7 @@ class TypedGetQuery(
         selectable: set[str] = set()
         if self._arguments.keys() & SEARCHES:
             selectable |= {"certainty", "distance"}
-        if self._arguments.keys() & {"bm25", "hybrid"}:
+        if self._arguments.keys() & SCORED_SEARCHES:
             selectable |= {"explainScore", "score"}
         tenant = getattr(self._arguments.get("tenant"), "value", None)
         return Origin(tenant, was_read=True, selectable=frozenset(selectable))
@@ -410,22 +407,6 @@ class TypedGetQuery(
         search = cast("ObjectValueNode", self._arguments[name])
         return any(field.name.value in {"certainty", "distance"} for field in search.fields)
 
-    def _counted_arguments(self) -> dict[str, ValueNode]:
-        """Return the arguments of the aggregate that counts all pages. Raises `QueryValueError` if there is none."""
-        if others := self._arguments.keys() - _COUNTED - _IGNORED_BY_COUNT:
-            raise QueryValueError(
-                f"count() can't count a query with {min(others)}, because the server has no exact total for it: "
-                "set a limit, and take len() of the result of do()"
-            )
-        for name, value in self._arguments.items():
-            needs_depth = name in DEPTH_SEARCHES and name != "bm25"  # the others match every object
-            if needs_depth and "depth" not in value_from_ast_untyped(value):
-                method = name.replace("near", "near_").lower()
-                raise QueryValueError(
-                    f"count() needs the depth of a {name} search, as in with_{method}(..., depth=1000)"
-                )
-        return {name: value for name, value in self._arguments.items() if name in _COUNTED}
-
     def _run_page(self, metrics: Sequence[Any]) -> Flow[JsonObject]:
         """Return one answer with the hits under "Get", and the total and the metrics under "Aggregate"."""
         totals = TypedAggregateQuery[A, Any](self._model, self._connection, settings=self._settings)
@@ -433,7 +414,7 @@ class TypedGetQuery(
         self.check_tenant()
         self._refuse_ignored_clauses()
         is_ranked = needs_ranking(self._arguments)
-        shared = {"tenant"} if is_ranked else _COUNTED
+        shared = {"tenant"} if is_ranked else COUNTED
         totals._arguments = {name: value for name, value in self._arguments.items() if name in shared}
         if is_ranked:
             query = self.copy()
@@ -537,7 +518,7 @@ class TypedGet(
         snapshot = self._snapshot("count")
         with snapshot._sending:
             query: TypedAggregate[Any] = TypedAggregate(self._model, self._connection, settings=self._settings)
-            query._arguments = snapshot._counted_arguments()
+            query._arguments = counted_arguments(snapshot._arguments)
             query._has_vectors_by_name = snapshot._has_vectors_by_name
             query.with_meta_count()
             rows = query.do()
