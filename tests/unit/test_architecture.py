@@ -55,7 +55,7 @@ def test_annotations_make_no_new_circle():
         module
         if module.name in known or module.path.endswith("/__init__.py")
         else architecture.with_annotations(module)
-        for module in architecture.read({"weaviate": ROOT / "weaviate"})
+        for module in architecture.read({name: source_folders()[name] for name in ("weaviate", "weaviate_codegen")})
     ]
 
     assert architecture.import_circle(modules) == []

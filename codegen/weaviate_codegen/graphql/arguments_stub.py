@@ -3,20 +3,15 @@
 Unlike those of `types.py`, they are generic in the names of a class, and a filter has a type for each kind of value.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from keyword import iskeyword
-from typing import TYPE_CHECKING
 
+from weaviate_codegen.graphql.document import Tree
 from weaviate_codegen.graphql.naming import Named, Naming
 from weaviate_codegen.graphql.types_module import BUILT_IN, python_type
 from weaviate_codegen.output import base_for_keywords
-
-if TYPE_CHECKING:
-    from weaviate_codegen.graphql.document import Tree
 
 _TOP = '''"""The arguments and results of queries for `TypedClient`. `_Name` stands for the names that a class has."""
 

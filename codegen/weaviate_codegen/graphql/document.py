@@ -23,6 +23,7 @@ from weaviate_codegen.graphql.introspection import (
     Introspection,
     condition_of,
     conditional_root,
+    is_unknown_scalar,
     parent,
     parse,
     shared_shape,
@@ -30,7 +31,6 @@ from weaviate_codegen.graphql.introspection import (
     united,
     version_in,
 )
-from weaviate_codegen.graphql.naming import is_unknown_scalar
 from weaviate_codegen.installed import version_numbers
 from weaviate_codegen.source import Access, endpoint, fetch_json, post_json, read_json
 

@@ -87,6 +87,20 @@ CONDITIONS = {
     **{f"_additional.{name}": MODULES for name in MODULE_FIELDS},
 }
 
+CUSTOM_SCALARS = {
+    "*": ("Vector", "[Float]|[[Float]]"),
+    "valueBoolean": ("BooleanOrList", "Boolean|[Boolean]"),
+    "valueDate": ("DateOrList", "String|[String]"),
+    "valueInt": ("IntOrList", "Int|[Int]"),
+    "valueNumber": ("FloatOrList", "Float|[Float]"),
+    "valueString": ("TextOrList", "String|[String]"),
+    "valueText": ("TextOrList", "String|[String]"),
+    "vector": ("Vector", "[Float]|[[Float]]"),
+    "vectorPerTarget": ("VectorPerTarget", "{[Float]|[[Float]]}"),
+    "weights": ("Weights", "{Float|[Float]}"),
+}
+"""The custom scalars by the fields that take them: a name, and the accepted types, which introspections lack."""
+
 
 @dataclass(frozen=True)
 class Introspection:
@@ -184,6 +198,21 @@ def shared_shape(source: Introspection) -> tuple[Facts, dict[str, str], int]:
         shared = united(shared or shape, shape, difference, source.where)
     shared |= walk.of_explore()
     return dict(sorted(shared.items())), walk.names(), len(classes)
+
+
+def is_unknown_scalar(path: str, type_: str) -> bool:
+    """Return True if the type at `path` is a custom scalar for which `scalar_name` has no name."""
+    return type_.strip("[]!") == "scalar" and steps(path)[-1] not in CUSTOM_SCALARS
+
+
+def scalar_name(path: str) -> str:
+    """Return the name of the custom scalar at `path`."""
+    field = steps(path)[-1]
+    if field not in CUSTOM_SCALARS:
+        error = CodegenError(f"{path} has a custom scalar type")
+        error.add_note("Add its field to CUSTOM_SCALARS in graphql/introspection.py")
+        return untyped(path, error)
+    return CUSTOM_SCALARS[field][0]
 
 
 def untyped(path: str, reason: CodegenError) -> str:

@@ -5,19 +5,13 @@ because they contain class names and change between versions. If the types of on
 and the others a prefix: AggregateNearVector, HybridNearText.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from itertools import count
-from typing import TYPE_CHECKING
 
-from weaviate_codegen.errors import CodegenError
-from weaviate_codegen.graphql.introspection import JSON, parent, steps, untyped
-
-if TYPE_CHECKING:
-    from weaviate_codegen.graphql.document import Tree
+from weaviate_codegen.graphql.document import Tree
+from weaviate_codegen.graphql.introspection import CUSTOM_SCALARS, JSON, parent, scalar_name, steps
 
 _JOBS = {
     "bm25SearchOperator": "SearchOperator",
@@ -34,24 +28,10 @@ _JOBS = {
 _VAGUE = frozenset({"operator", "order", "reasoningEffort", "type", "verbosity"})
 """Fields whose names are too generic for a type. The parent's name is prepended: `operator` gives WhereOperator."""
 
-_SCALARS = {
-    "*": ("Vector", "[Float]|[[Float]]"),
-    "valueBoolean": ("BooleanOrList", "Boolean|[Boolean]"),
-    "valueDate": ("DateOrList", "String|[String]"),
-    "valueInt": ("IntOrList", "Int|[Int]"),
-    "valueNumber": ("FloatOrList", "Float|[Float]"),
-    "valueString": ("TextOrList", "String|[String]"),
-    "valueText": ("TextOrList", "String|[String]"),
-    "vector": ("Vector", "[Float]|[[Float]]"),
-    "vectorPerTarget": ("VectorPerTarget", "{[Float]|[[Float]]}"),
-    "weights": ("Weights", "{Float|[Float]}"),
-}
-"""The custom scalars by the fields that take them: a name, and the accepted types, which introspections lack."""
-
 _ROOTS = ("Get", "Aggregate", "Explore", "_additional")
 _TAKEN = frozenset({"Any", "Array", "Boolean", "False", "Float", "ID", "Int", JSON, "Literal", "Mapping", "None",
                     "Protocol", "Required", "Sequence", "String", "True", "TypeAlias", "TypedDict", "UUID",
-                    *(name for name, _ in _SCALARS.values())})  # fmt: skip
+                    *(name for name, _ in CUSTOM_SCALARS.values())})  # fmt: skip
 """The names that mean something else in the tables or in `types.py`."""
 
 NAMED_TYPE = re.compile(r"\{\}|<.*>|scalar|\^[^\]!]*")
@@ -93,7 +73,7 @@ class Naming:
             else:
                 fields = self._tree.fields(paths[0])
                 inputs[name] = {field: self.reference(path) for field, path in fields.items()}
-        scalars = dict(sorted(_SCALARS.values()))
+        scalars = dict(sorted(CUSTOM_SCALARS.values()))
         used = " ".join(fact.type for fact in self._tree.facts.values())
         return Named(inputs, enums, scalars if "scalar" in used else {}, self._members)
 
@@ -119,21 +99,6 @@ class Naming:
         name = next(each for each in _candidates(paths[0]) if each not in self._members and each not in _TAKEN)
         self._members[name] = paths
         self._name_of |= dict.fromkeys(paths, name)
-
-
-def is_unknown_scalar(path: str, type_: str) -> bool:
-    """Return True if the type at `path` is a custom scalar for which `scalar_name` has no name."""
-    return type_.strip("[]!") == "scalar" and steps(path)[-1] not in _SCALARS
-
-
-def scalar_name(path: str) -> str:
-    """Return the name of the custom scalar at `path`."""
-    field = steps(path)[-1]
-    if field not in _SCALARS:
-        error = CodegenError(f"{path} has a custom scalar type")
-        error.add_note("Add its field to _SCALARS in graphql/naming.py")
-        return untyped(path, error)
-    return _SCALARS[field][0]
 
 
 def _alike(tree: Tree, paths: list[str]) -> list[list[str]]:

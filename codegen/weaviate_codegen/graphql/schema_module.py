@@ -20,9 +20,10 @@ from weaviate_codegen.graphql.introspection import (
     MODULE_FIELDS,
     MODULES,
     parent,
+    scalar_name,
     steps,
 )
-from weaviate_codegen.graphql.naming import NAMED_TYPE, scalar_name
+from weaviate_codegen.graphql.naming import NAMED_TYPE
 from weaviate_codegen.installed import version_numbers
 from weaviate_codegen.output import braces, constant, header
 

@@ -1,19 +1,14 @@
 """`types.py`: a TypedDict or a Literal for each type that the arguments of queries have."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Sequence
 from collections.abc import Set as AbstractSet
 from keyword import iskeyword
-from typing import TYPE_CHECKING
 
+from weaviate_codegen.graphql.document import Tree
 from weaviate_codegen.graphql.introspection import JSON
 from weaviate_codegen.graphql.naming import Named, Naming
 from weaviate_codegen.output import base_for_keywords
-
-if TYPE_CHECKING:
-    from weaviate_codegen.graphql.document import Tree
 
 _TYPES_TOP = '''"""Types for the arguments of queries. Keys may be left out unless they are required."""
 
