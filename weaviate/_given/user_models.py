@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime
+from collections import deque
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from decimal import Decimal
 from functools import lru_cache
@@ -60,6 +61,7 @@ def model_properties(
     only_given: bool = False,
     computed: Collection[str] = (),
     has_ints: bool = False,
+    iterators: list[object] | None = None,
 ) -> JsonObject:
     """Return a pydantic model as a dict whose keys are the aliases of its fields.
 
@@ -69,13 +71,9 @@ def model_properties(
 
     With `has_ints`, a whole `Decimal` becomes an int, which fits `int` properties too. Imports get a float, because
     they derive uuids from it, and convert it later.
+
+    The iterators that the conversion reads are appended to `iterators`.
     """
-    dump = dump_model(item, only_given=only_given, computed=computed)
-    return properties_of_dump(dump, item, class_name, has_ints=has_ints)
-
-
-def dump_model(item: Any, *, only_given: bool, computed: Collection[str]) -> JsonObject:
-    """Return the `model_dump` of the fields that `model_properties` describes."""
     include = {*item.model_fields_set, *changed_in_place(item), *computed} if only_given else None
     if is_table_model(item.__class__):
         reload_expired(item, include)
@@ -83,15 +81,7 @@ def dump_model(item: Any, *, only_given: bool, computed: Collection[str]) -> Jso
     if _declares_iterable(item.__class__):
         for iterator in _kept_iterators(item):
             iterator.position = 0
-    dump: JsonObject = item.model_dump(by_alias=True, include=include)
-    return dump
-
-
-def properties_of_dump(
-    dump: JsonObject, item: Any, class_name: ClassName | None, *, has_ints: bool = False
-) -> JsonObject:
-    """Convert the dump of the pydantic model `item` to properties, as `model_properties` describes."""
-    values: JsonObject = _plain(dump, has_ints)
+    values: JsonObject = _plain(item.model_dump(by_alias=True, include=include), has_ints, iterators)
     if not isinstance(class_name, type) and not hasattr(item, "__weaviate_fields__"):
         return values
     from weaviate.classes.result_classes import with_server_names
@@ -99,7 +89,7 @@ def properties_of_dump(
     return with_server_names(values, item, class_name if isinstance(class_name, type) else None)
 
 
-def _plain(value: Any, has_ints: bool) -> Any:
+def _plain(value: Any, has_ints: bool, iterators: list[object] | None) -> Any:
     """Convert a value of a pydantic model to a value that the client can serialize as JSON.
 
     Floats and datetimes are unchanged, so that NaN and a missing time zone raise the same errors as in a dict.
@@ -107,12 +97,12 @@ def _plain(value: Any, has_ints: bool) -> Any:
     if value is None or isinstance(value, (str, int, float, datetime.date)) or hasattr(value, "tolist"):
         return value
     if is_mapping(value):
-        return {key: _plain(item, has_ints) for key, item in value.items()}
+        return {key: _plain(item, has_ints, iterators) for key, item in value.items()}
     if isinstance(value, (set, frozenset)):
         members = cast("Collection[object]", value)
-        return in_fixed_order(members, [_plain(item, has_ints) for item in members])
+        return in_fixed_order(members, [_plain(item, has_ints, iterators) for item in members])
     if isinstance(value, (list, tuple)):
-        return [_plain(item, has_ints) for item in cast("Iterable[object]", value)]
+        return [_plain(item, has_ints, iterators) for item in cast("Iterable[object]", value)]
     if isinstance(value, bytes):
         return Base64.of(value)
     if isinstance(value, Decimal):
@@ -121,6 +111,8 @@ def _plain(value: Any, has_ints: bool) -> Any:
             return value
         is_small_int = number.is_integer() and abs(number) <= 2**53
         return int(number) if has_ints and is_small_int else number
+    if iterators is not None and (hasattr(value, "__next__") or value.__class__ is deque):  # a deque may hold one
+        iterators.append(value)
     from pydantic_core import to_jsonable_python
 
     from weaviate.classes.record import Ref
@@ -128,7 +120,8 @@ def _plain(value: Any, has_ints: bool) -> Any:
     return cast("Any", value) if isinstance(value, Ref) else to_jsonable_python(value)
 
 
-# pydantic stores a field of the type `Iterable` as an iterator. A job's second dump of a row would find it empty.
+# pydantic stores a field of the type `Iterable` as an iterator, even for a list. A second write of the model
+# would find it empty. Only pydantic's own iterators are replaced: any other is the program's, and may be an open file.
 
 
 class _KeptIterator(Iterator[object]):

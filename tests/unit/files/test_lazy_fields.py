@@ -128,3 +128,12 @@ def test_an_iterator_that_raises_fails_its_row(books):
 
     assert "invalid literal" in result.failed[0].reason
     assert books.column("title") == ["Eels"]
+
+
+def test_an_iterator_that_raises_in_a_serializer_fails_its_row(books):
+    rows = [UntypedSerialized(title="Tides", tags=map(int, ["1", "x", "3"])), UntypedSerialized(title="Eels", tags=[4])]
+
+    result = books.load(rows)
+
+    assert "invalid literal" in result.failed[0].reason
+    assert books.column("title") == ["Eels"]
