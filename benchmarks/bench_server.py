@@ -151,7 +151,11 @@ def measure_table(table: Table) -> tuple[str, list[list[str]]]:
     release = servers.release_for(servers.NEWEST)
     if release is None:
         sys.exit(f"there is no binary of Weaviate {servers.NEWEST}: scripts/servers downloads it")
-    with server(release, table) as (client, address), workers(table.clients, address) as clients:
+    with_aiohttp = any(work.name == WITH_AIOHTTP for work in table.works)
+    with (
+        server(release, table) as (client, address),
+        workers(table.clients, address, with_aiohttp=with_aiohttp) as clients,
+    ):
         rows = [row for work in table.works for row in measure(work, clients, client)]
     return f"Weaviate {release} {table.title}, medians in milliseconds", rows
 
@@ -214,10 +218,12 @@ def count(client: weaviate.Client, class_name: str) -> int:
 
 
 @contextmanager
-def workers(names: Sequence[str], address: Sequence[str]) -> Generator[dict[str, Worker]]:
-    """Start a process for each client. All can import numpy and aiohttp."""
+def workers(
+    names: Sequence[str], address: Sequence[str], *, with_aiohttp: bool = False
+) -> Generator[dict[str, Worker]]:
+    """Start a process for each client. All can import numpy."""
     program = ROOT / "benchmarks" / "server_client.py"
-    folders = installed("numpy"), installed("aiohttp")
+    folders = [installed("numpy"), installed("aiohttp")] if with_aiohttp else [installed("numpy")]
     with ExitStack() as running:
         started: dict[str, Worker] = {}
         for name in names:
