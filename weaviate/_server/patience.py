@@ -338,6 +338,11 @@ def may_be_stored(error: WeaviateBaseError) -> bool:
     return status == 408 or not 300 <= status < 500
 
 
+def is_refused_by_client(error: WeaviateBaseError, *kinds: type[WeaviateBaseError]) -> bool:
+    """Return True if the client itself has raised one of these `kinds`. A rejection by the server can have them too."""
+    return isinstance(error, kinds) and not isinstance(error, UnexpectedStatusCodeException | WeaviateGraphQLError)
+
+
 def took_too_long(outcome: Outcome, seconds: float, read_timeout: float = math.inf) -> bool:
     """Return True if the client, a proxy or the server gave up on a request, which a smaller one may avoid."""
     if is_unreachable(outcome):

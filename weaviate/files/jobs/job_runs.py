@@ -12,15 +12,13 @@ from typing import TYPE_CHECKING
 from weaviate._gaps.index_flush import hurried_connection
 from weaviate._gaps.index_gaps import checking_connection
 from weaviate._scan.object_reader import WriteTargets
-from weaviate._server.patience import Patience
+from weaviate._server.patience import Patience, is_refused_by_client
 from weaviate.batch._engine.thread_engine import ThreadEngine
 from weaviate.batch.results import ImportResult, UpdateResult
 from weaviate.connect.connection import Connection
 from weaviate.connect.flow import BackgroundThreads, Flow
 from weaviate.exceptions import (
-    UnexpectedStatusCodeException,
     WeaviateBaseError,
-    WeaviateGraphQLError,
     WeaviateQueryError,
     WriteRefusedError,
 )
@@ -294,8 +292,6 @@ def _is_input_error(error: BaseException) -> bool:
 
     After an input error, the rows that were already read can still be stored.
     """
-    if isinstance(error, UnexpectedStatusCodeException | WeaviateGraphQLError):
-        return False
     if isinstance(error, WeaviateBaseError):
-        return isinstance(error, WriteRefusedError | WeaviateQueryError)
+        return is_refused_by_client(error, WriteRefusedError, WeaviateQueryError)
     return isinstance(error, Exception)

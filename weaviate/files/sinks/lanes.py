@@ -21,14 +21,13 @@ from weaviate._core.uuids import PackedUuids
 from weaviate._gaps.index_ledger import IndexLedger
 from weaviate._objects.kept_vectors import ReadRefusedError
 from weaviate._server.error_texts import is_target_missing
-from weaviate._server.patience import Attempts, Patience, may_be_stored, outage_of
+from weaviate._server.patience import Attempts, Patience, is_refused_by_client, may_be_stored, outage_of
 from weaviate.batch._engine.sizing import Pacer
 from weaviate.batch._engine.unclear_outcomes import log_late_write, may_land_late
 from weaviate.batch.results import FailedItem
 from weaviate.connect.flow import Flow, Pause, Steps
 from weaviate.exceptions import (
     UnauthorizedException,
-    UnexpectedStatusCodeException,
     WeaviateBaseError,
     WriteRefusedError,
 )
@@ -272,7 +271,7 @@ class Lanes:
                 flow = self._patches.check(change) if arguments.dry_run else self._patches.apply(change, placeholders)
                 is_created = yield from self._connection.steps(flow)
             except WeaviateBaseError as error:
-                if _is_refused_by_client(error):
+                if is_refused_by_client(error, WriteRefusedError):
                     return Failure(error, 0, stored=False)
                 is_doubtful |= may_be_stored(error) or bool(placeholders)
                 if may_land_late(error, self._connection.clock() - started) and not arguments.dry_run:
@@ -364,8 +363,3 @@ class Lanes:
         self.halt()
         self.error = error
         self._patience.give_up()
-
-
-def _is_refused_by_client(error: WeaviateBaseError) -> bool:
-    """Return True if the client has refused a write. A value that the server rejects raises the same class."""
-    return isinstance(error, WriteRefusedError) and not isinstance(error, UnexpectedStatusCodeException)
