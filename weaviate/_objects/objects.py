@@ -1,33 +1,39 @@
-"""Requests for single objects and their references: their bodies, and the flows that send them."""
+"""Requests for single objects: their bodies, and the flows that send them."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
-from itertools import compress
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard, cast
+from typing import TYPE_CHECKING, Any, TypeGuard, cast
 
 import orjson
 
-from weaviate._core.arguments import beacon_of, check_type, class_name_of, get_valid_uuid, split_vectors, target_of
-from weaviate._core.definitions import has_tenants, reference_targets, section
+from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, split_vectors
+from weaviate._core.definitions import has_tenants, section
 from weaviate._core.hints import is_about_vector_names
 from weaviate._core.marks import split_version
 from weaviate._core.objects import ClasslessTarget, vectors_of, with_vector_names
 from weaviate._given.typed_objects import Sent, class_of_typed, uuid_of_typed
 from weaviate._objects.computed_objects import ComputedObjects
 from weaviate._objects.expired_objects import ExpiredObjectError, ExpiringClass
-from weaviate._server.aliases import class_to_ask
-from weaviate._server.catalog import Catalog, is_hidden, read_classes, read_vector_names
+from weaviate._objects.references import ReferenceSource, change_references
+from weaviate._server.catalog import read_classes, read_vector_names
 from weaviate._server.error_texts import RACES, is_name_taken, is_object_missing, is_uuid_taken
-from weaviate._server.objects import despite_other_writes, get_object, is_stored, object_exists, scoped
+from weaviate._server.objects import (
+    classes_with_object,
+    despite_other_writes,
+    expect_object,
+    is_stored,
+    object_exists,
+    scoped,
+)
 from weaviate._server.written_vectors import fit_vectors, takes_default_name
 from weaviate._write import rules
 from weaviate._write.write import Target, Traits, way_to_accept
 from weaviate.connect import operations
-from weaviate.connect.encoding import encode_json, render_path
-from weaviate.connect.flow import Flow, concurrently
+from weaviate.connect.encoding import encode_json
+from weaviate.connect.flow import Flow
 from weaviate.connect.operations import decode_object, expect, object_or_none
 from weaviate.connect.server_apis import ServerApis
 from weaviate.connect.transport import Response
@@ -45,20 +51,14 @@ from weaviate.types import (
     JsonObject,
     TypedClass,
     VectorInput,
-    is_list,
     is_list_or_tuple,
-    is_object,
 )
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from weaviate.classes.record import Model
     from weaviate.classes.record_writes import Patch
-    from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.operations import Operation
-
-
-_LOOKUPS_AT_ONCE = 8
 
 
 # Arguments
@@ -70,65 +70,6 @@ def optional_class(class_name: ClassName | None, argument: str = "class_name") -
         Warnings.class_name_missing(argument)
         return None
     return class_name_of(class_name, argument)
-
-
-def reference_name(reference: str | ReferenceExpression[Any, Any]) -> str:
-    """Return the server's name of a cross-reference: "hasAuthors" for both "hasAuthors" and `Article.has_authors`."""
-    if isinstance(reference, str):
-        return reference
-    if not hasattr(reference, "on"):
-        return check_type(reference, str, "from_property_name")
-    from weaviate.classes.expressions import own_name
-
-    return own_name(reference, "from_property_name")
-
-
-def source_class(source: UUID | Model, reference: object, class_name: ClassName | None) -> ClassName | None:
-    """Return `class_name`, or the class of a typed cross-reference if the call has only the uuid of its source."""
-    declared: Any = getattr(reference, "_property", None)
-    if declared is None or class_name is not None or isinstance(source, TypedClass):
-        return class_name
-    return cast("ClassName | None", declared.class_of(reference))
-
-
-def has_one_target(reference: object) -> bool:
-    """Return True for a typed cross-reference that leads to a single class, so that its targets need no class name.
-
-    The server adds that name to the beacon. The module's name for it could be wrong, because the source may be in a
-    copy of the class or behind an alias, where the property leads to another class.
-    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/references.go#L29-L45
-    """
-    return len(getattr(reference, "_targets", ())) == 1
-
-
-def check_targets(reference: object, sources: Iterable[object], targets: Iterable[object]) -> None:
-    """Raise `TypeError` if a typed cross-reference can't lead to a typed target. Servers would store it.
-
-    `sources` and `targets` are the arguments of a call that give objects and their classes. Uuids and names of classes
-    among them are skipped, because a name may be an alias.
-    """
-    models = _typed_classes(targets)
-    if not models:
-        return
-    from weaviate.classes.record import properties_of
-
-    declared: Any = getattr(reference, "_property", None)
-    if isinstance(reference, str) and (owners := _typed_classes(sources)):
-        declared = properties_of(owners[0]).get(reference)
-    if declared is not None and declared.is_reference:
-        for model in models:
-            declared.check_target(model.__collection__)
-
-
-def _typed_classes(values: Iterable[object]) -> list[type[Model]]:
-    """Return the typed classes among `values`, and those of the typed objects."""
-    found: list[type[Model]] = []
-    for value in values:  # a batch calls this for each reference, and a comprehension costs more
-        if not isinstance(value, str):
-            kind = value if isinstance(value, type) else type(value)
-            if issubclass(kind, TypedClass):
-                found.append(cast("type[Model]", kind))
-    return found
 
 
 def uuid_and_class(
@@ -336,7 +277,7 @@ def update_object(
         response = yield from _write(
             operations.objects_class_patch.build(class_name, uuid, body=body, consistency_level=consistency_level), body
         )
-        _expect_object(response, "Update object", class_name, uuid, tenant, 204)
+        expect_object(response, "Update object", class_name, uuid, tenant, 204)
     for name, beacons in references.items():
         source = ReferenceSource(class_name, uuid, name, consistency_level, tenant)
         yield from change_references(
@@ -365,7 +306,7 @@ def replace_object(
     else:
         put = operations.objects_class_put.build(class_name, uuid, body=body, consistency_level=consistency_level)
         response = yield from _write(put, body)
-    _expect_object(response, "Replace object", class_name, uuid, body.get("tenant"), 200)
+    expect_object(response, "Replace object", class_name, uuid, body.get("tenant"), 200)
     computed.note_whole_write(body)
     if expiring:
         yield from expiring.raise_if_still_expired(object_or_none(response) or {})
@@ -425,7 +366,7 @@ def refuse_shared_uuid(uuid: str, *, consistency_level: str | None, tenant: str 
         names = [name for name, item in (yield from read_classes()).items() if has_tenants(item) == bool(tenant)]
         if not _are_several_classes(names):
             return
-        owners = sorted((yield from _classes_with(uuid, names, consistency_level, tenant)))
+        owners = sorted((yield from classes_with_object(uuid, names, consistency_level, tenant)))
     except UnexpectedStatusCodeException as error:
         if error.status_code != 403:
             raise
@@ -436,17 +377,6 @@ def refuse_shared_uuid(uuid: str, *, consistency_level: str | None, tenant: str 
         raise WriteRefusedError(
             f"{' and '.join(owners)} each have an object {uuid}: pass class_name to say which to delete"
         )
-
-
-def _classes_with(uuid: str, names: list[str], level: str | None, tenant: str | None) -> Flow[list[str]]:
-    """Return the classes among `names` that have an object with this uuid."""
-
-    def has_object(name: str) -> Flow[bool]:
-        with suppress(TenantNotFoundError):
-            return (yield from object_exists(uuid, name, consistency_level=level, tenant=tenant))
-        return False
-
-    return list(compress(names, (yield from concurrently([*map(has_object, names)], _LOOKUPS_AT_ONCE))))
 
 
 def _are_several_classes(names: list[str]) -> bool:
@@ -461,7 +391,7 @@ def delete_object(
         class_name or "", uuid, consistency_level=consistency_level, tenant=tenant
     )
     response = yield scoped(operation, class_name)
-    _expect_object(response, "Delete object", class_name, uuid, tenant, 204)
+    expect_object(response, "Delete object", class_name, uuid, tenant, 204)
 
 
 def validate_object(apis: ServerApis, body: JsonObject) -> Flow[JsonObject]:
@@ -471,96 +401,6 @@ def validate_object(apis: ServerApis, body: JsonObject) -> Flow[JsonObject]:
     if expect(response, "Validate object", 200, 422).status_code == 200:
         return {"error": None, "valid": True}
     return {"error": _errors(response), "valid": False}
-
-
-class ReferenceSource(NamedTuple):
-    """The object and property that references start from, with the consistency level and tenant of the request."""
-
-    class_name: str | None
-    uuid: str
-    property_name: str
-    consistency_level: str | None
-    tenant: str | None
-
-
-def change_references(
-    build: Callable[..., Operation[Any]], source: ReferenceSource, body: Any, action: str, status: int
-) -> Flow[None]:
-    """Add, delete or replace references of a property. `build` creates the operation."""
-    class_name, uuid, name, level, tenant = source
-    class_name = class_name or (yield from class_to_ask(uuid, tenant))
-    operation = build(class_name or "", uuid, name, body=body, consistency_level=level, tenant=tenant)
-    response = yield from despite_other_writes(scoped(operation, class_name))
-    _expect_object(response, f"{action} of property {name}", class_name, uuid, tenant, status)
-
-
-def stored_beacons(catalog: Catalog, source: ReferenceSource, uuid: str, class_name: str | None) -> Flow[list[str]]:
-    """Return the beacons that delete the references to an object. The call or a stored beacon may lack its class.
-
-    The server deletes only an equal beacon, and adds the class itself only if the property leads to a single one:
-    https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/objects/references_delete.go
-    """
-    given, classless = beacon_of(uuid, class_name), beacon_of(uuid)
-    if class_name and source.tenant is not None:  # in a tenant, the server refuses a beacon without a class
-        return [given]
-    name = source.property_name
-    render_path("/{propertyName}", {"propertyName": name})  # refuses a wrong name before the first request
-    definition = (yield from catalog.recent_class(source.class_name)) if source.class_name else None
-    targets = reference_targets(definition or {}).get(name, [])
-    if (definition or class_name) and len(targets) < 2:
-        return [given]
-    found = yield from _beacons_to(source, uuid)
-    if class_name is None:
-        classes = sorted({each for each, _ in map(target_of, found) if each})
-        if len(classes) > 1:
-            raise WriteRefusedError(
-                f"{name} refers to an object {uuid} in each of {' and '.join(classes)}: "
-                "pass to_class_name to say which reference to delete"
-            )
-        return found or [given]
-    if classless not in found:
-        return [given]
-    try:
-        classes = yield from _classes_with(uuid, targets, source.consistency_level, source.tenant)
-    except UnexpectedStatusCodeException as error:
-        if not (is_hidden(error) and given in found):
-            raise
-        return [given]  # the other beacon may lead to the class that this key can't read
-    if set(classes) <= {class_name}:
-        return [given, classless]
-    if class_name in classes and given not in found:
-        raise WriteRefusedError(
-            f"{name} refers to {uuid} without a class, and each of {' and '.join(classes)} has that uuid: "
-            "call reference.update with the targets to keep"
-        )
-    return [given]
-
-
-def _beacons_to(source: ReferenceSource, uuid: str) -> Flow[list[str]]:
-    """Return the stored beacons of a property that end with `uuid`, or none if the source may not be read."""
-    try:
-        stored = yield from get_object(
-            source.uuid, source.class_name, consistency_level=source.consistency_level, tenant=source.tenant
-        )
-    except UnexpectedStatusCodeException as error:
-        if not is_hidden(error):
-            raise
-        return []
-    references = section(stored, "properties").get(source.property_name)
-    beacons = [item.get("beacon", "") for item in references if is_object(item)] if is_list(references) else []
-    return sorted({beacon for beacon in beacons if beacon.lower().endswith(f"/{uuid}")})
-
-
-def _expect_object(
-    response: Response, action: str, class_name: str | None, uuid: str, tenant: str | None, status: int
-) -> None:
-    """Raise an error that names the object, unless the response has the expected status."""
-    place = f"{class_name or 'object'} {uuid}"
-    if tenant is not None:
-        place += f" of tenant {tenant}"
-    if is_object_missing(response, uuid):
-        place += " does not exist: create it first, or check its uuid, class and tenant"
-    expect(response, f"{action}: {place}", status)
 
 
 def _errors(response: Response) -> list[Any]:
