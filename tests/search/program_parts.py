@@ -123,7 +123,7 @@ def expire_up_to(admin, client, name, border):
     # The client may lag a second behind the server's clock. A case that is being shrunk may have lost its wait.
     seconds = max(int(time.time() - border - 1.5), 0)
     admin.schema.apply({"class": name, "objectTtlConfig": {"defaultTtl": seconds}}, accept="expire")
-    client._connection.apis.saw_schema_change()  # it would go on with the duration in its cache for a minute
+    client._connection.apis.caches.saw_schema_change()  # it would go on with the duration in its cache for a minute
 
 
 def tenant_key(admin, name):

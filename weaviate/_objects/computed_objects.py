@@ -26,12 +26,12 @@ class ComputedObjects:
     @classmethod
     def of(cls, apis: ServerApis) -> ComputedObjects:
         """Return the record that a client shares with its copies from `with_options`."""
-        return apis.for_credential((), cls)
+        return apis.caches.for_credential((), cls, apis)
 
     def unknown(self, body: JsonObject, names: Collection[str]) -> list[str]:
         """Return those of these vectors that may be the program's own."""
         entry = self._entries.get(_place(body))
-        if entry is None or not self._apis.is_current(entry.stamp):
+        if entry is None or not self._apis.caches.is_current(entry.stamp):
             return list(names)
         return [] if entry.names is None else [name for name in names if name not in entry.names]
 
@@ -39,7 +39,7 @@ class ComputedObjects:
         """Record that these vectors of an object are the vectorizer's. None means that it has no other vectors."""
         if len(self._entries) >= _MOST_OBJECTS:
             self._entries.clear()
-        self._entries[_place(body)] = _Entry(self._apis.stamp(), None if names is None else frozenset(names))
+        self._entries[_place(body)] = _Entry(self._apis.caches.stamp(), None if names is None else frozenset(names))
 
     def note_whole_write(self, body: JsonObject) -> None:
         """Record that an object was created or replaced."""

@@ -201,7 +201,7 @@ class ExpiringClass:
         same_date = condition(expiry.start, "Equal", valueDate=expiry.date_of(item))
         where = combined("And", by_uuids([item["id"]]), same_date)
         # Replicas compare times, so the deletion must lie between the old object and the new one.
-        deleted_at = max(item["lastUpdateTimeUnix"] + 1, self.connection.apis.server_time()[0] - 1)
+        deleted_at = max(item["lastUpdateTimeUnix"] + 1, self.connection.apis.server_clock.now()[0] - 1)
         body = {"match": {"class": self._name, "where": rest_where(where)}, "deletionTimeUnixMilli": deleted_at}
         response = yield operations.batch_objects_delete.build(
             body=body, consistency_level=self.level, tenant=self.tenant

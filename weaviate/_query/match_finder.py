@@ -243,7 +243,7 @@ class MatchFinder:
         names = [name for name in scan.ints_with_null(rows.values()) if not self._has_only_small_ints(name)]
         if not (ranges := [each for name in names for each in scan.large_ranges(name)]):
             return False
-        stamp = self._apis.stamp()
+        stamp = self._apis.caches.stamp()
         large, is_complete = yield from self._read_rows(combined("Or", *ranges), limit, ())
         if large or not is_complete:
             return True
@@ -253,7 +253,7 @@ class MatchFinder:
 
     def _has_only_small_ints(self, name: str) -> bool:
         """Return True if this read has checked a property in the last minute. A write checks it for each page."""
-        return name in self._small_int_stamps and self._apis.is_current(self._small_int_stamps[name])
+        return name in self._small_int_stamps and self._apis.caches.is_current(self._small_int_stamps[name])
 
     def _read_whole(
         self, where: JsonObject | None, limit: int, read_objects: ReadObjects | None

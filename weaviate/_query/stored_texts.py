@@ -61,7 +61,7 @@ def owner_definition(server: LookUps, clause: JsonObject) -> StageFlow[JsonObjec
 
 def with_expiry_and_uuid(server: LookUps, selection: Sequence[str]) -> str:
     """Return a selection with the uuid, and in local mode with the date of a time to live, which it warns without."""
-    is_local = server.connection.apis.local_time is not None
+    is_local = server.connection.apis.server_clock.local_time is not None
     date = expiry_property(server.last_seen_class(server.class_name)) if is_local else None
     return " ".join(filter(None, [*selection, date, UUID]))
 

@@ -85,4 +85,4 @@ def remember_created(connection: BaseConnection, classes: Iterable[JsonObject]) 
         if TimeToLive.of(definition):
             # It is not kept under the name alone: queries must not take it for the definition that the server has.
             Catalog.of(connection).keep(("created", definition["class"]), definition)
-            connection.apis.classes_with_ttl.add(definition["class"])
+            connection.apis.caches.classes_with_ttl.add(definition["class"])

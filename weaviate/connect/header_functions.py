@@ -10,10 +10,10 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Self
 
 from weaviate._core.arguments import type_name
+from weaviate.connect.caches import credential_in
 from weaviate.connect.encoding import check_headers
 from weaviate.connect.flow import Call, Steps
 from weaviate.connect.retry import Outcome
-from weaviate.connect.server_apis import credential_in
 from weaviate.connect.transport import Deadline, Request
 from weaviate.exceptions import AuthenticationFailedException, WeaviateConnectionError
 

@@ -27,11 +27,13 @@ from weaviate._query.workarounds.whole_repairs import compare_safely, has_safe_r
 from weaviate._server.catalog import Catalog, read_meta
 from weaviate._server.error_texts import graphql_refusal
 from weaviate.connect.authentication import cluster_headers
+from weaviate.connect.caches import credential_in
 from weaviate.connect.connection import BaseConnection
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.flow import Flow, Steps, respond
 from weaviate.connect.retry import RetryPolicy
-from weaviate.connect.server_apis import SERVER_DATE_HEADER, ServerApis, credential_in
+from weaviate.connect.server_apis import ServerApis
+from weaviate.connect.server_clock import SERVER_DATE_HEADER
 from weaviate.connect.tracebacks import hide_secrets
 from weaviate.connect.transport import AsyncTransport, Request, Response, Timeouts, Transport
 from weaviate.exceptions import (

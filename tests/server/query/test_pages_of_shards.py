@@ -9,7 +9,7 @@ import weaviate
 from tests.support import local_mode
 from tests.support.definitions import prop, rows
 from tests.support.servers import WITHOUT_GRAPHQL
-from weaviate.connect import server_apis
+from weaviate.connect import caches
 from weaviate.util import generate_uuid5
 
 pytestmark = pytest.mark.not_for(*local_mode.BACK_ENDS, reason="it does not merge shards")
@@ -72,7 +72,7 @@ def test_an_old_client_notices_a_change_to_three_shards(connect, make_class, mon
     other.schema.create_class({"class": name, "properties": PROPERTIES, "shardingConfig": {"desiredCount": 3}})
     write(other, name)
     if not is_own:
-        monkeypatch.setattr(server_apis, "MEMORY_SECONDS", 0)
+        monkeypatch.setattr(caches, "MEMORY_SECONDS", 0)
 
     by_uuid = sorted(range(0, SIZE, 2), key=generate_uuid5)
 

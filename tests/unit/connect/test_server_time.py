@@ -20,10 +20,10 @@ class World:
 
     def request(self, at):
         self.now = at + 0.1
-        self.apis.last_date = formatdate(int(at + self.ahead), usegmt=True), at - 0.1, self.now
+        self.apis.server_clock.last_date = formatdate(int(at + self.ahead), usegmt=True), at - 0.1, self.now
 
     def lag(self):
-        earliest, latest = self.apis.server_time()
+        earliest, latest = self.apis.server_clock.now()
         assert earliest <= 1000 * (self.now + self.ahead) <= latest
         return round(self.now + self.ahead - earliest / 1000, 1)
 
@@ -62,6 +62,6 @@ def test_the_own_clock_stands_in_for_a_malformed_date_and_in_a_copy(monkeypatch)
     world = World()
     world.request(0.0)
     copied = copy(world.apis)
-    world.apis.last_date = "yesterday", 0, 0
+    world.apis.server_clock.last_date = "yesterday", 0, 0
 
-    assert world.apis.server_time() == copied.server_time() == (5000, 5000)
+    assert world.apis.server_clock.now() == copied.server_clock.now() == (5000, 5000)

@@ -168,7 +168,7 @@ def test_the_deletion_is_not_ahead_of_the_server_s_clock_so_that_no_replica_drop
 
 def test_the_deletion_is_before_the_millisecond_in_which_the_new_object_may_be_stored(monkeypatch):
     memories, now = Memories(), int(time.time() + 3600) * 1000
-    monkeypatch.setattr("weaviate.connect.server_apis.ServerApis.server_time", lambda _: (now, now))
+    monkeypatch.setattr("weaviate.connect.server_clock.ServerClock.now", lambda _: (now, now))
 
     memories.create(0)
 

@@ -6,7 +6,7 @@ import weaviate
 from tests.support.definitions import prop
 from tests.support.filtered_writes import all_of, where
 from tests.support.stand_ins import URL, DisguisedLocalMode
-from weaviate.connect import server_apis
+from weaviate.connect import caches
 from weaviate.util import generate_uuid5
 
 pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
@@ -88,7 +88,7 @@ def test_an_iteration_asks_again_after_a_minute(monkeypatch):
     next(size for size in sizes if files.lookups)
 
     files.direct.data_object.create({"size": ABOVE}, "File", LAST_UUID)
-    monkeypatch.setattr(server_apis, "MEMORY_SECONDS", 0)
+    monkeypatch.setattr(caches, "MEMORY_SECONDS", 0)
 
     assert ABOVE in sizes
 

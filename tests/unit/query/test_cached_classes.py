@@ -5,7 +5,7 @@ import pytest
 from tests.support.client_fixtures import scripted_client
 from tests.support.definitions import rows, typed
 from tests.support.stand_ins import DisguisedLocalMode, answer
-from weaviate.connect import server_apis
+from weaviate.connect import caches
 
 pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
 
@@ -63,7 +63,7 @@ def test_more_shards_from_another_client_count_after_a_minute(server, client, mo
     recreate(server.client(), shards=3)
 
     assert not is_for_several_shards(server, page(client))
-    monkeypatch.setattr(server_apis, "MEMORY_SECONDS", 0)
+    monkeypatch.setattr(caches, "MEMORY_SECONDS", 0)
     assert is_for_several_shards(server, page(client))
 
 
@@ -125,7 +125,7 @@ def test_a_text_that_has_become_a_number_counts_after_a_minute_or_for_a_paid_sor
     if is_paid:
         query.with_generate("{title}")
     else:
-        monkeypatch.setattr(server_apis, "MEMORY_SECONDS", 0)
+        monkeypatch.setattr(caches, "MEMORY_SECONDS", 0)
     assert has_no_price_last(query)
 
 
@@ -144,7 +144,7 @@ def test_a_nested_field_that_another_client_has_dropped_is_none_for_a_minute(ser
     recreate(server.client(), nested="height")
 
     assert rows(query)[0]["size"] == {"width": 1, "depth": None}
-    monkeypatch.setattr(server_apis, "MEMORY_SECONDS", 0)
+    monkeypatch.setattr(caches, "MEMORY_SECONDS", 0)
     assert "depth" in query.do()["errors"][0]["message"]
 
 

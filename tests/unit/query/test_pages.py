@@ -9,7 +9,7 @@ from tests.support.client_fixtures import scripted_client
 from tests.support.definitions import rows, typed, uid
 from tests.support.stand_ins import DisguisedLocalMode, answer
 from weaviate import classes as wv
-from weaviate.connect import server_apis
+from weaviate.connect import caches
 
 pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
 
@@ -160,7 +160,7 @@ def test_several_shards_are_counted_once_a_minute(server, client, monkeypatch):
 
     assert counts_in(sent_for(server, page.do)) == 1
     assert len(sent_for(server, page.do)) == 1
-    monkeypatch.setattr(server_apis, "MEMORY_SECONDS", 0)
+    monkeypatch.setattr(caches, "MEMORY_SECONDS", 0)
     assert counts_in(sent_for(server, page.do)) == 1
 
 
@@ -195,14 +195,14 @@ def test_a_range_sorted_by_another_property_is_sampled_once_a_minute(server, cli
     page = from_ten(client, "rest")
 
     assert [samples_in(sent_for(server, page.do)) for _ in range(2)] == [1, 0]
-    monkeypatch.setattr(server_apis, "MEMORY_SECONDS", 0)
+    monkeypatch.setattr(caches, "MEMORY_SECONDS", 0)
     assert samples_in(sent_for(server, page.do)) == 1
 
 
 def test_a_slow_range_is_logged_once_and_then_never_sampled(server, client, monkeypatch, caplog):
     create(server, size=400)
     server.answers["offset:9999"] = answer(200, {"data": {"Get": {"Offer": [{"_additional": {"id": uid(1)}}]}}})
-    monkeypatch.setattr(server_apis, "MEMORY_SECONDS", 0)
+    monkeypatch.setattr(caches, "MEMORY_SECONDS", 0)
     page = from_ten(client, "rest")
 
     assert [samples_in(sent_for(server, page.do)) for _ in range(2)] == [1, 0]

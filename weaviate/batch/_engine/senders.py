@@ -15,9 +15,9 @@ from functools import partial
 from weakref import WeakValueDictionary
 
 from weaviate.connect.base_connection import BaseConnection
+from weaviate.connect.caches import credential_in
 from weaviate.connect.flow import Call, Steps, drive, run_in_thread
 from weaviate.connect.header_functions import SENDER, HeaderFunction, Headers, HeaderSupply
-from weaviate.connect.server_apis import credential_in
 from weaviate.exceptions import AuthenticationFailedException
 from weaviate.warnings import Warnings
 

@@ -140,7 +140,7 @@ class RunLease:
         # A run that has just taken over has written the checkpoint, but no heartbeat yet.
         checkpoint = (yield from read_record(name)) or heartbeat
         last_sign: int = max(heartbeat["lastUpdateTimeUnix"], checkpoint["lastUpdateTimeUnix"])
-        now, _ = self._connection.apis.server_time()
+        now, _ = self._connection.apis.server_clock.now()
         return (now - last_sign) / 1000
 
     def _beat(self, is_over: threading.Event, has_stopped: threading.Event) -> Steps[None]:
