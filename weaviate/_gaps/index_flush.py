@@ -6,10 +6,10 @@ https://github.com/weaviate/weaviate/blob/v1.41.3/adapters/repos/db/shard_write_
 The dry run of a batch delete flushes them too, on each replica of the shards that it reaches. Older servers send it to
 all shards, so its filter matches nothing. Newer ones leave out the shards without a match, and those beyond their limit
 of matches. No API tells the shard of a uuid. So with several shards, the filters name every uuid that the job has
-written, in pages within that limit.
+written, in pages within that limit. That takes one request for each 1,000 objects.
 
 Such a filter would delete objects if a proxy dropped `dryRun`. It is sent only after the server has confirmed that flag
-for a filter that matches nothing.
+for a filter that matches nothing. Otherwise the job logs a warning, and saves nothing.
 
 A flush can't save what a crash before it has lost, and a restart between two requests fails none of them. So a job that
 has lasted as long as a restart also calls `find_lost_vectors`, after its flush.

@@ -2,6 +2,9 @@
 
 The copy, a temporary class that holds the objects, proves neither. It was built by other requests than the one that
 creates the final class, and the targets of its references may have become unavailable since.
+
+If the API key may not read the classes and tenants of these targets, they count as available. No definition is checked
+on Weaviate 1.24, and no named vectors beside an unnamed one: the server validates these only when it creates the copy.
 """
 
 from weaviate._core.arguments import target_of

@@ -2,6 +2,13 @@
 
 A refill is made from the copy's list, and compared through that list. If the list silently leaves objects or tenants
 out, for whatever reason, only a number from another time can show that.
+
+The count does not notice these losses:
+
+* Cross-references. In a class that refers to itself, the refill may read the copy a second time to add them. An object
+  that the server omits from that second read loses its references.
+* In a class with a time to live, the objects that expire within two days. There, no objects are counted at all if the
+  refill ends more than a day after the copy was finished.
 """
 
 import time

@@ -44,12 +44,9 @@ class Property:
     ) -> None:
         """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author".
 
-        `schema_property` is a dict, the path of a JSON file, or a URL.
+        >>> client.schema.property.create(Article, {"name": "summary", "dataType": ["text"]})
 
-        >>> import weaviate
-        >>> client = weaviate.Client(":memory:")
-        >>> client.schema.create_class({"class": "Article"})
-        >>> client.schema.property.create("Article", {"name": "title", "dataType": ["text"]})
+        `schema_property` is a dict, the path of a JSON file, or a URL.
         """
         name = class_name_of(schema_class_name, "schema_class_name")
         definition = json_object(schema_property, "schema_property")
