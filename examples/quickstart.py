@@ -69,7 +69,7 @@ CHECKERS = {"ty": ["check", "--output-format", "concise"], "mypy": []}
 READ_NEXT = """
 Read next:
   tutorial.md                  typed classes for your own schema
-  guides/queries.md            filters, searches and sorting
+  guides/queries.md            filters, sorting and pages
   switching/after-graphql.md   keep your code for weaviate-client 3 running
 """
 

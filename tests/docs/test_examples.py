@@ -13,9 +13,11 @@ import re
 import sys
 
 import pytest
+from weaviate_codegen.cli import main as codegen
 
 import weaviate
 from tests.support.pages import (
+    LIBRARY_SCHEMA,
     PAGES,
     blocks,
     create_classes_of_the_guides,
@@ -127,10 +129,30 @@ def test_the_program_with_the_metadata_of_a_loader_prints_what_it_shows(tmp_path
 def test_the_programs_with_keys_and_class_names_from_run_time_pass_a_checker(tmp_path, checker):
     write_library(tmp_path)
     copy_sources(ROOT / "examples" / "loader_metadata", tmp_path)
-    pages = [ROOT / "docs/guides/typed-classes.md", KEYS_AND_NAMES]
+    pages = [ROOT / "docs/guides/schema.md", ROOT / "docs/reference/typed-classes.md", KEYS_AND_NAMES]
     programs = [*(write_program(page, tmp_path) for page in pages), *write_named_files(KEYS_AND_NAMES, tmp_path)]
 
     assert [message for message in getattr(checkers, checker)(tmp_path, *programs) if message.is_error] == []
+
+
+def test_a_property_that_is_renamed_in_python_has_the_stored_values(tmp_path, monkeypatch, capsys):
+    page = ROOT / "docs" / "guides" / "schema.md"
+    [options] = (code for _, code in blocks(page, ("toml",)) if code[-1].startswith("name = "))
+    [(_, example)] = blocks(page, ("py",))
+    monkeypatch.chdir(tmp_path)
+    provide_library(tmp_path, monkeypatch)
+    source = [f"schema = '{LIBRARY_SCHEMA}'", "out = 'library.py'"]
+    (tmp_path / "pyproject.toml").write_text("\n".join([*options, *source]))
+
+    assert codegen([]) == 0
+    with weaviate.Client(":memory:") as client:
+        client.schema.create(str(LIBRARY_SCHEMA))
+        client.data_object.create({"wordCount": 90_000}, "Article")
+        capsys.readouterr()
+        exec("\n".join(example), {"client": client})
+
+        assert importlib.import_module("library").verify(client) == []
+    assert capsys.readouterr().out.splitlines() == list(shown_output(example))
 
 
 @pytest.mark.tools
@@ -146,7 +168,7 @@ def test_the_typed_guides_pass_mypy(tmp_path):
 @pytest.mark.parametrize("checker", ["mypy", "basedpyright"])
 def test_the_pages_with_weights_and_boosts_pass_a_checker(tmp_path, checker):
     write_library(tmp_path)
-    pages = [ROOT / "docs/guides/ranking.md", ROOT / "docs/reference/type-checking.md"]
+    pages = [ROOT / "docs" / name for name in ("guides/rag.md", "reference/queries.md", "reference/type-checking.md")]
     programs = [write_program(page, tmp_path) for page in pages]
 
     assert [message for message in getattr(checkers, checker)(tmp_path, *programs) if message.is_error] == []

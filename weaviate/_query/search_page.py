@@ -1,4 +1,8 @@
-"""Answers the two parts of `page()`, the hits and the metrics, side by side."""
+"""Answers the two parts of `page()`, the hits and the metrics, side by side.
+
+A filter takes one round trip, and a search takes two. Without a depth, a vector search with over 100 results takes
+more, and so does a keyword search for words beyond ASCII. Workarounds can add round trips.
+"""
 
 from collections.abc import Sequence
 from functools import partial

@@ -1,4 +1,24 @@
-"""The lookups that show whether the words of a condition find other texts than its whole values do."""
+"""The lookups that show whether the words of a condition find other texts than its whole values do.
+
+With the tokenization "field", a typed `==` needs none. For a split text, a call takes these further requests:
+
+* None, for a list or search whose rows all have the wanted text. A later page first reads the texts of earlier pages.
+* Usually two, for a list or a keyword or vector search with other texts among its rows, or with `!=` or a range: the
+  texts of its first candidates, and then the page.
+* One aggregate for each condition, which reads all objects that have the words: for a count, an aggregate, groups, a
+  prompt, a hybrid search with other texts among its rows, a boost, MMR, or a condition within `|` or `~`. A range, or
+  a list with over 100 different items, takes more.
+
+In the worst case, the client reads the texts of all objects that have the words, about 7,000 in each request. It then
+sends the uuids of the matches or of the others, whichever are fewer. Each takes about 1 KB of memory. That happens:
+
+* for the calls of the last item except a count, if another text has only the wanted words, as "Open" has those of
+  "open", or if hundreds of different texts have them.
+* for a page that is not among its first 10,000 candidates, and for a search by text. That search can then pay for a
+  second embedding, as a hybrid search can.
+* for a count, if the text is in a list or behind a cross-reference, or if the other texts are too many for an
+  aggregate, as in a range of unique texts.
+"""
 
 import re
 from collections import Counter

@@ -24,7 +24,7 @@ README = ROOT / "README.md"
 CHEAT_SHEET = ROOT / "docs" / "cheat-sheet.md"
 GUIDES = ROOT / "docs" / "guides"
 OTHER_GUIDES_WITH_ARTICLES = [GUIDES / f"{name}.md" for name in ("async", "export", "updates", "deleting")]
-FIND_EARLIER_ARTICLES = {"typed-classes", "objects", "queries", "batch", "async", "export", "updates", "deleting"}
+FIND_EARLIER_ARTICLES = {"schema", "objects", "queries", "search", "batch", "async", "export", "updates", "deleting"}
 """The guides that may print more than they show, because they find the articles of earlier pages."""
 FIRST_GUIDES = [GUIDES / f"{name}.md" for name in ("objects", "queries", "batch")]
 
@@ -84,7 +84,7 @@ def follow_the_tutorial(folder, url):
 def generate_the_classes_of_the_guides():
     """Use the schema as it is, although the server has no modules."""
     shutil.copy(LIBRARY_SCHEMA, ".")
-    command = command_of(GUIDES / "typed-classes.md", "weaviate-codegen classes --strict --schema library")
+    command = command_of(GUIDES / "schema.md", "weaviate-codegen classes --strict --schema library")
     assert codegen(command) == 0
 
 
