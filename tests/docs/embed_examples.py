@@ -1,9 +1,9 @@
-"""The examples of the guide to batches that need a model or a provider, and a stand-in for sentence-transformers."""
+"""The examples of the guide to vectors that need a model or a provider, and a stand-in for sentence-transformers."""
 
 from tests.support.pages import blocks
 from tests.support.paths import ROOT
 
-GUIDE = ROOT / "docs" / "guides" / "import.md"
+GUIDE = ROOT / "docs" / "guides" / "vectors.md"
 
 # The real package needs torch. As there, `encode` has overloads, and the first does not fit a list of texts.
 SENTENCE_TRANSFORMERS = """\

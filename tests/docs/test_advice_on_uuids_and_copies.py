@@ -68,9 +68,9 @@ def test_a_copy_by_create_has_the_vector_that_was_read(client, library):
     assert vectors(client, "ben") == [[0.5, 1.5]]
 
 
-def test_the_advised_key_keeps_the_rows_of_both_sources_and_a_repeated_import_adds_none(client, library):
+def test_the_advised_key_keeps_the_rows_of_both_sources_and_a_repeated_import_adds_none(client):
     for _ in range(2):
-        exec(example("guides/import.md", "def import_source"), {"client": client, "Article": library.Article})
+        exec(example("reference/files.md", "def import_source"), {"client": client})
 
     assert titles(client) == ["Coral", "Kelp"]
 

@@ -23,10 +23,10 @@ pytestmark = [pytest.mark.tools, pytest.mark.starts_server(NEWEST)]
 README = ROOT / "README.md"
 CHEAT_SHEET = ROOT / "docs" / "cheat-sheet.md"
 GUIDES = ROOT / "docs" / "guides"
-OTHER_GUIDES_WITH_ARTICLES = [GUIDES / f"{name}.md" for name in ("async", "export", "updates", "deleting")]
-FIND_EARLIER_ARTICLES = {"schema", "objects", "queries", "search", "batch", "async", "export", "updates", "deleting"}
+OTHER_GUIDES_WITH_ARTICLES = [GUIDES / f"{name}.md" for name in ("async", "vectors", "updates")]
+FIND_EARLIER_ARTICLES = {"schema", "objects", "queries", "search", "import", "async", "vectors", "updates"}
 """The guides that may print more than they show, because they find the articles of earlier pages."""
-FIRST_GUIDES = [GUIDES / f"{name}.md" for name in ("objects", "queries", "batch")]
+FIRST_GUIDES = [GUIDES / f"{name}.md" for name in ("objects", "queries", "import")]
 
 MODEL_OF_THE_CHEAT_SHEET = """\
 from weaviate.local import HashingVectorizer
