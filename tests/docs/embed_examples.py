@@ -27,7 +27,8 @@ class SentenceTransformer:
 
 def examples():
     """Return the code of the examples. They need the names `client` and `Article`."""
-    return ["\n".join(code) + "\n" for _, code in blocks(GUIDE, ("python no-run",))]
+    texts = ["\n".join(code) + "\n" for _, code in blocks(GUIDE, ("python no-run",))]
+    return [text for text in texts if "ModelVectorizer" not in text]  # test_first_hour.py runs that one
 
 
 def write_stand_in(folder):

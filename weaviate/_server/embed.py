@@ -28,17 +28,86 @@ class TextProperty(Protocol):
 class Embed:
     """Compute vectors with your own model: `Client(url, embed={Article: Embed(model.encode, Article.title)})`.
 
+    >>> from weaviate.local import HashingVectorizer
+    >>> embed = {Article: weaviate.Embed(HashingVectorizer(), Article.title)}
+    >>> with weaviate.Client(":memory:", embed=embed) as client:
+    ...     uuid = client.data_object.create(Article(title="Spring tides"))
+    ...     print(client.query.get(Article).with_near_text("tides").first().title)
+    Spring tides
+
     That client embeds in every write and search of the class, and a repeated import embeds only the changed texts.
     As `vector=Embed(...)`, it applies to one import or update, and embeds all rows.
 
     * `function`: takes a list of texts, and returns a list, matrix or generator with their vectors, in the same order.
       None or an empty vector makes that row fail. `AsyncClient` awaits a coroutine function, and runs any other
-      function in a thread. Concurrent calls of a client call the function from several threads at once.
-    * `text`: the property or column to embed, or a list of them, whose texts are joined by line breaks. A row whose
-      text is None or blank gets no vector. `vector=` also takes a function that returns the text of a row, as for a
-      nested value.
+      function in a thread. The client never retries the function.
+    * `text`: the property or column to embed, or a list of them, whose texts are joined by line breaks unless they are
+      blank. A row whose text is None or blank gets no vector. `vector=` also takes a function that returns the text of
+      a row, as for a nested value.
     * `query`: takes the one text of a search, and returns its vector. Default: `function([text])`.
-    * `batch_size`: the maximum number of texts in one call.
+    * `batch_size`: the maximum number of texts in one call. Default: 64.
+
+    **The declaration in** `embed=`
+
+    * The texts must be top-level `text` properties, which are called the sources of the vector.
+    * A single `Embed` stands for the unnamed vector, or for the only named one. For several vectors, write `{Book:
+      {"plot": Embed(...), "": Embed(...)}}`, where `""` is the unnamed one.
+    * A declaration also applies to the classes that `with_class_name` makes of its class, and through aliases. If the
+      dict key is the typed class, that also holds where a call names such a class by a string.
+    * Declare the name that your calls use, because any other alias costs lookups in each call. If another program moves
+      an alias to a declared class, the client can take a minute to notice.
+    * `client.rest`, migrations, `copy` and `repair_index` never embed.
+
+    **Writes with** `embed=`
+
+    * Only `vector=` overrides the model. A column `vector` that it doesn't name is left out, and so is the vector that
+      a typed object was read with.
+    * An update embeds if it writes a source, and an update by a filter does so for every match. It first reads the
+      other sources from the stored object, so two programs that update different sources at once can leave a stale
+      vector.
+    * An update that leaves no text removes the vector. It raises for a named vector, and before Weaviate 1.30.
+    * The client stores no text without its vector. After an exception of the function, a single write sends nothing, a
+      job stops, and a `with client.batch` block raises at its next call.
+    * A block calls the function in its worker threads, several at once if `num_workers` is above 1. Concurrent searches
+      and writes also call it from several threads at once.
+
+    **Repeated imports with** `embed=`
+
+    * An import with keys reads the stored objects of 1,000 rows at a time. A row whose text is among them gets that
+      vector, and a row that equals its object is not written, although it counts as stored. If the declared vector is
+      the only one of its class, the import downloads only the vectors that it reuses or checks.
+    * Equal rows are still written if the class has replicas or a time to live, or if a vector index lacks one of these
+      objects. Without `read_data` and `read_collections`, all rows are embedded and written.
+    * To notice a new model, an import or an update by key embeds up to three of these texts again: the oldest, the
+      newest and the longest. If their vectors differ by more than 3%, and by more than twice the model's own noise, it
+      embeds all 1,000 rows. Measuring that noise takes one more batch.
+    * This sample can miss stale vectors that were written between right ones, as after a return to the former model, or
+      with a new source that few rows have. Then import once with `vector=Embed(...)`, which embeds every row.
+
+    **Searches with** `embed=`
+
+    * `with_near_text` and `with_hybrid` embed their text each time a query is sent. A hybrid search with `vector=` or
+      `alpha=0` calls no model.
+    * `with_near_text` takes one text, without `moveTo`, `moveAwayFrom` or `autocorrect`. A hybrid search takes one
+      declared target.
+
+    **One import or update with** `vector=Embed(...)`
+
+    * That works in imports, and in updates with rows, but not with Ray. If the function returns multi-vectors, create
+      the class first.
+    * The client never makes two calls at once. `objects_per_minute` also limits how many texts each `Embed` gets.
+    * A batch is embedded only when it is full or the source ends. So if a stream pauses, its latest rows are not stored
+      until it continues. With `AsyncClient`, nothing is sent while a synchronous generator computes its next row.
+    * As `text`, a string names a column of the source, and a typed property means the column that fills that property.
+      A function gets your row, and not the stored object. For a file, that is a dict with the file's column names.
+    * In an update, a row fails if it empties the embedded text. Without `delete_missing`, an empty cell keeps the
+      stored text, but the vector is still replaced if your function for `text` returns anything, even just a prefix
+      such as "passage: ". To keep the vector, return None or a blank text for such a row.
+    * You also pay for a row that the server rejects, that a later row replaces, or whose object an update doesn't find.
+    * If a typed class refers to itself, a call gets up to 50 texts from a list, and one from a generator. For full
+      batches, pass each object's uuid to its constructor, and import without `uuid=` or options for columns.
+
+    **Skipped rows, errors and Ctrl-C**
 
     Skipped and invalid rows are not embedded. A dry run embeds nothing, and its failed rows show the vector `[0.0]`.
     The progress bar counts a row once it is embedded, skipped or invalid.

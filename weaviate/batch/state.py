@@ -87,15 +87,31 @@ class BatchState(Generic[EngineT]):
         return self._blocks.results(self._block).read_number()
 
     def snapshot(self) -> BatchSnapshot:
-        """Return how many items were added, stored, failed and so on since the outermost `with` block began."""
+        """Return how many items were added, stored, failed and so on since the outermost `with` block began.
+
+        >>> with client.batch as batch:
+        ...     waves = batch.add_data_object(Article(title="Waves"))
+        >>> batch.snapshot().stored
+        1
+        """
         return self._blocks.results(self._block).counts()
 
     def num_objects(self) -> int:
-        """Return the number of objects in the queue."""
+        """Return the number of objects in the queue.
+
+        >>> batch = client.batch.configure(batch_size=None)
+        >>> waves = batch.add_data_object(Article(title="Waves"))
+        >>> batch.num_objects()
+        1
+        """
         return self._engine.queue.waiting("object")
 
     def num_references(self) -> int:
-        """Return the number of references in the queue."""
+        """Return the number of references in the queue.
+
+        >>> client.batch.num_references()
+        0
+        """
         return self._engine.queue.waiting("reference")
 
     @property
@@ -104,27 +120,61 @@ class BatchState(Generic[EngineT]):
         return self.num_objects(), self.num_references()
 
     def is_empty_objects(self) -> bool:
-        """Return True if there are no objects in the queue."""
+        """Return True if there are no objects in the queue.
+
+        >>> client.batch.is_empty_objects()
+        True
+        """
         return self.num_objects() == 0
 
     def is_empty_references(self) -> bool:
-        """Return True if there are no references in the queue."""
+        """Return True if there are no references in the queue.
+
+        >>> client.batch.is_empty_references()
+        True
+        """
         return self.num_references() == 0
 
     def pop_object(self, index: int = -1) -> JsonObject:
-        """Remove an object from the queue and return it, by default the last one."""
+        """Remove an object from the queue and return it, by default the last one.
+
+        >>> batch = client.batch.configure(batch_size=None)
+        >>> waves = batch.add_data_object(Article(title="Waves"))
+        >>> batch.pop_object()["properties"]
+        {'title': 'Waves'}
+        """
         return self._engine.queue.pop("object", index).json
 
     def pop_reference(self, index: int = -1) -> JsonObject:
-        """Remove a reference from the queue and return it, by default the last one."""
+        """Remove a reference from the queue and return it, by default the last one.
+
+        >>> batch = client.batch.configure(batch_size=None)
+        >>> batch.add_reference(uuid, Article, Article.has_authors, author_uuid, Author)
+        >>> batch.pop_reference()["to"]
+        'weaviate://localhost/Author/...'
+        """
         return self._engine.queue.pop("reference", index).json
 
     def empty_objects(self) -> None:
-        """Remove all objects from the queue."""
+        """Remove all objects from the queue.
+
+        >>> batch = client.batch.configure(batch_size=None)
+        >>> waves = batch.add_data_object(Article(title="Waves"))
+        >>> batch.empty_objects()
+        >>> batch.num_objects()
+        0
+        """
         self._engine.queue.clear("object")
 
     def empty_references(self) -> None:
-        """Remove all references from the queue."""
+        """Remove all references from the queue.
+
+        >>> batch = client.batch.configure(batch_size=None)
+        >>> batch.add_reference(uuid, Article, Article.has_authors, author_uuid)
+        >>> batch.empty_references()
+        >>> batch.num_references()
+        0
+        """
         self._engine.queue.clear("reference")
 
     @property
@@ -208,7 +258,11 @@ class BatchState(Generic[EngineT]):
         return None if self.batch_size is None else self._engine.sizer.size("reference")
 
     def start(self) -> Self:
-        """Allow requests again after `shutdown`. A `with` block calls this."""
+        """Allow requests again after `shutdown`. A `with` block calls this.
+
+        >>> client.batch.shutdown()
+        >>> batch = client.batch.start()
+        """
         self._engine.start()
         return self
 

@@ -71,22 +71,42 @@ class ObjectBatch(Generic[T]):
         return objects_html(unpacked(self._objects[:MOST_ROWS]), len(self))
 
     def to_dicts(self) -> list[JsonObject]:
-        """Return the objects as `data_object.get` does: `{"id": ..., "class": ..., "properties": {...}, ...}`."""
+        """Return the objects as `data_object.get` does: `{"id": ..., "class": ..., "properties": {...}, ...}`.
+
+        >>> [batch] = client.data_object.export(Author, properties=[Author.name])
+        >>> batch.to_dicts()[0]["properties"]
+        {'name': 'Rachel Carson'}
+        """
         objects = (
             [with_each_vector(item, as_array) for item in self._objects] if self._arrays else unpacked(self._objects)
         )
         return [with_default_vector(item) for item in objects] if self._columns.has_twin else objects
 
     def to_arrow(self) -> ArrowTable:
-        """Return a `pyarrow.Table` with the columns `id`, the properties, and `vector` or `vectors.NAME`."""
+        """Return a `pyarrow.Table` with the columns `id`, the properties, and `vector` or `vectors.NAME`.
+
+        >>> [batch] = client.data_object.export(Author, properties=[Author.name])
+        >>> batch.to_arrow().column_names
+        ['id', 'name']
+        """
         return self._columns.table(self._objects)
 
     def to_pandas(self) -> pd.DataFrame:
-        """Return a pandas dataframe with the columns of `to_arrow`."""
+        """Return a pandas dataframe with the columns of `to_arrow`.
+
+        >>> [batch] = client.data_object.export(Author, properties=[Author.name])
+        >>> batch.to_pandas()["name"].tolist()
+        ['Rachel Carson']
+        """
         return _to_pandas(self.to_arrow())
 
     def to_polars(self) -> pl.DataFrame:
-        """Return a polars dataframe with the columns of `to_arrow`."""
+        """Return a polars dataframe with the columns of `to_arrow`.
+
+        >>> [batch] = client.data_object.export(Author, properties=[Author.name])
+        >>> batch.to_polars()["name"].to_list()
+        ['Rachel Carson']
+        """
         return _to_polars(self.to_arrow())
 
 
@@ -196,7 +216,15 @@ class BaseExport(Generic[T, B]):
 
 
 class Export(BaseExport[T, "BackgroundThreads[UuidRange | None]"]):
-    """An iterator over the batches of an export. To stop early, use it in a `with` statement or call `close`."""
+    """An iterator over the batches of an export. To stop early, use it in a `with` statement or call `close`.
+
+    >>> for batch in client.data_object.export(Author):
+    ...     print([author.name for author in batch])
+    ['Rachel Carson']
+
+    You can read an export only once. `to_pandas` and its siblings return the objects that are left, so after a complete
+    loop they return none. Leaving a `with` block stops the requests for later batches.
+    """
 
     def __init__(
         self, connection: Connection, reader: ObjectReader, parallel: int, resume: str | None, progress: bool | None
@@ -222,21 +250,37 @@ class Export(BaseExport[T, "BackgroundThreads[UuidRange | None]"]):
         raise StopIteration
 
     def to_dicts(self) -> list[JsonObject]:
-        """Return all objects that the export has not returned yet. See `ObjectBatch.to_dicts`."""
+        """Return all objects that the export has not returned yet. See `ObjectBatch.to_dicts`.
+
+        >>> [row["properties"] for row in client.data_object.export(Author).to_dicts()]
+        [{'name': 'Rachel Carson'}]
+        """
         self._start_conversion()
         return [item for batch in self for item in batch.to_dicts()]
 
     def to_arrow(self) -> ArrowTable:
-        """Return all remaining objects as one `pyarrow.Table`. See `ObjectBatch.to_arrow`."""
+        """Return all remaining objects as one `pyarrow.Table`. See `ObjectBatch.to_arrow`.
+
+        >>> client.data_object.export(Article, properties=[Article.title], vectors=True).to_arrow().column_names
+        ['id', 'title', 'vector']
+        """
         self._start_conversion()
         return self._joined([batch.to_arrow() for batch in self])
 
     def to_pandas(self) -> pd.DataFrame:
-        """Return all remaining objects as one pandas dataframe."""
+        """Return all remaining objects as one pandas dataframe.
+
+        >>> sorted(client.data_object.export(Article).to_pandas()["title"])
+        ['Eels', 'Tides']
+        """
         return _to_pandas(self.to_arrow())
 
     def to_polars(self) -> pl.DataFrame:
-        """Return all remaining objects as one polars dataframe."""
+        """Return all remaining objects as one polars dataframe.
+
+        >>> client.data_object.export(Article).to_polars()["wordCount"].sum()
+        3000
+        """
         return _to_polars(self.to_arrow())
 
     def plot(
@@ -244,11 +288,18 @@ class Export(BaseExport[T, "BackgroundThreads[UuidRange | None]"]):
     ) -> Figure:
         """Draw the vectors as a map, and return a plotly figure. This needs the extra "plot".
 
-        * `color`: the property that colors the points.
-        * `vector`: the name of the vector, if the class has several.
-        * `limit`: the maximum number of points. The rest of the class is not read.
+        >>> figure = client.data_object.export(Article).plot(color="section")
+
+        * `color`: the property that colors the points. Only its ten most frequent values get their own colors, unless
+          they are numbers.
+        * `vector`: the name of the vector, if the class has several. A multi-vector is drawn at the mean of its
+          vectors.
+        * `limit`: the maximum number of points, 5,000 by default. The rest of the class is not read.
         * `reducer`: an algorithm that places the points instead of PCA, such as `sklearn.manifold.TSNE()` or
           `umap.UMAP()`.
+
+        The map has only two dimensions, so two points can be close although their vectors are far apart. A point shows
+        at most 8 properties, which `properties` of `export` chooses. Outside a notebook, call the figure's `show()`.
         """
         from weaviate.data.vector_map import VectorMap
 
@@ -261,7 +312,14 @@ class Export(BaseExport[T, "BackgroundThreads[UuidRange | None]"]):
         return points.figure()
 
     def close(self) -> None:
-        """Stop reading. To continue later, pass `position` as `resume`."""
+        """Stop reading. To continue later, pass `position` as `resume`.
+
+        >>> export = client.data_object.export(Article, batch_size=1)
+        >>> first = next(export)
+        >>> export.close()
+        >>> len(client.data_object.export(Article, resume=export.position).to_dicts())
+        1
+        """
         self._stop()
 
     def __enter__(self) -> Self:

@@ -175,7 +175,7 @@ def is_possible(cell):
         or (cell.option == "drop vector" and not (cell.was_read_with_vectors and cell.vector == "none"))
         or (cell.state == "saved" and not cell.is_typed)
         or (cell.state == "only read" and not (cell.is_read_typed and cell.vector == cell.option == "none"))
-        # write-checks.md: servers leave named vectors out of a sorted list.
+        # The docstring of `get`: servers leave named vectors out of a sorted list.
         or (cell.page == "sort" and cell.vector in {"named", "multi"})
         or (cell.call == "delete matches" and cell.where == "none")
     )

@@ -131,7 +131,8 @@ def test_with_empty_classes_a_guide_prints_what_it_shows_and_logs_only_what_it_n
         empty_the_classes(url)
         follow_a_guide(page, url, capsys)
 
-    assert set(caplog.messages) == {"articles.csv: columns are stored under other names: 'Word Count' as wordCount"}
+    renamed = "'Headline' as title, 'Word Count' as wordCount"
+    assert set(caplog.messages) == {f"articles.csv: columns are stored under other names: {renamed}"}
 
 
 def test_the_readme_generates_rest_calls_from_a_server(url, new_folder):

@@ -1,4 +1,8 @@
-"""Keep the rows of an import searchable: after an earlier run was killed, and if the server crashes."""
+"""Keep the rows of an import searchable: after an earlier run was killed, and if the server crashes.
+
+Cost: rows with keys and vectors take one or two searches before each request, for objects that a killed run has left
+out of the index. An import with vectors ends with one request that makes the server save its index.
+"""
 
 import logging
 from collections import defaultdict

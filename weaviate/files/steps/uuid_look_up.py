@@ -9,6 +9,10 @@ many replicas as the consistency level requires, because one replica may have mi
 
 A node that is starting rejects queries and dry runs, but answers HEAD with 404:
 https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/crud.go#L237-L248
+
+Cost: in a replicated class, a lookup of uuids takes two more requests for every 1,000 new rows. Without the permission
+`delete_data`, it takes two requests for each new row. If the replicas differ about an object, one more request makes
+the server decide whether the object exists.
 """
 
 from __future__ import annotations
