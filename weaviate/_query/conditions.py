@@ -111,6 +111,18 @@ def sort_key(name: str, order: str = "asc") -> JsonObject:
     return {"path": [name], "order": EnumName(order)}
 
 
+def with_orders(keys: list[Any]) -> list[JsonObject]:
+    """Return sort keys with the default order filled in, or `keys` itself if none lacks it."""
+    if not any(map(_lacks_order, keys)):
+        return keys
+    return [key | {"order": EnumName("asc")} if _lacks_order(key) else key for key in keys]
+
+
+def _lacks_order(key: Any) -> bool:
+    # With the key of a newer server, the default may be another one.
+    return is_object(key) and not key.get("order") and key.keys() <= {"order", "path"}
+
+
 def without_index(keys: Sequence[JsonObject]) -> list[JsonObject]:
     """Return sort keys with the same order, for which the server compares the stored values of all matches.
 

@@ -97,3 +97,18 @@ def test_a_missing_text_comes_first_as_an_empty_one_does(weaviate_local):
     found = rows(weaviate_local.query.get("Note", ["text"]).with_sort({"path": ["text"], "order": "asc"}))
 
     assert [row["text"] for row in found] == [None, "", "a"]
+
+
+@pytest.mark.parametrize("offset", [0, 2])
+def test_a_key_without_an_order_is_sent_as_ascending(offset):
+    server = DisguisedLocalMode()
+    offers(server)
+    query = server.client(query_api="graphql").query.get("Offer", ["title", "price"]).with_sort({"path": ["price"]})
+    query.with_where({"path": ["title"], "operator": "Like", "valueText": "*"}).with_offset(offset).with_limit(2)
+    server.requests.clear()
+
+    assert titles(rows(query)) == "240513"[offset : offset + 2]
+    sent = [request.content.decode() for request in server.requests if b"sort:" in (request.content or b"")]
+    assert sent
+    assert all(r"{path:[\"price\"] order:asc}" in text for text in sent)
+    assert 'sort:[{path:["price"]}]' in query.build()

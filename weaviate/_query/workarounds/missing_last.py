@@ -70,8 +70,7 @@ class AscendingSort(Workaround):
         if definition is None:
             return (yield from rows_of(request))
         limit = request.limit or (yield from _default_limit(request, self.server))
-        if not request.keys[0].get("order"):  # the server can't sort by an index without one
-            request = request.changed(sort=[sort_key(name), *request.own_keys[1:]])
+        request = request.changed(sort=request.keys)
         page = _Page(request.changed(limit=limit), name, definition, self.server)
         is_plain = not request.calls_models and not request.has_groups
         if is_plain and not (yield from _may_filter(request, definition, self.server)):
