@@ -2,7 +2,7 @@
 
 A file has the date, the machine and the versions of the run. Only tables with a row for each client are drawn. `--plot`
 also writes the figures into the tables of `docs/performance.md` and `benchmarks/README.md`, and into the
-sentence on speed in `README.md`.
+summary of speed in `README.md`.
 """
 
 import json
@@ -20,6 +20,19 @@ ROOT = Path(__file__).parents[1]
 GRAY = "#767c84"
 """The color of texts, which is readable on white and on black."""
 COLORS = ("#2f7de1", "#d9822b", "#8e6bbf", "#3d9970")
+
+SUMMARY = {
+    "import of 20,000 objects": "an import of 20,000 objects",
+    "1,000 rows": "a query for 1,000 rows",
+    "10 rows": "a query for 10 rows",
+    "count": "a count",
+    "500 searches, 50 in flight": "500 searches, 50 at a time",
+    "30,000 objects, cheapest first, filtered, offset 2,000": "a filtered, ascending page at offset 2,000",
+    "a delete by a filter": "a new client's delete by a filter",
+    "a sync of 5,000 rows, 1% changed": "a sync of 5,000 rows, 1% changed",
+    "an import of 12 keyed rows": "a new client's import of 12 rows by key",
+}
+"""The calls that the README shows, with their names there. They include those in which we trail the most."""
 
 
 def add_table(path: Path, title: str, header: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
@@ -166,6 +179,35 @@ def with_times(page: str, run: dict[str, Any], name: str) -> str:
     return re.sub(rf"(<!-- times: {name} -->\n\n.*\n.*\n)(?:\|.*\n)*", lambda match: match[1] + rows, page)
 
 
+def with_summary(readme: str, runs: dict[str, dict[str, Any]], benchmarks_page: str) -> str:
+    """Return the README with our ratios of wall times in its table of speed. That page can have no marker."""
+    near, far, *_ = runs["server"]["tables"]
+    same_machine = _our_ratios([near, *runs["sorts"]["tables"]])
+    distant = _our_ratios([far]) | _ratios_of_round_trips(benchmarks_page)
+    rows = ""
+    for work, name in SUMMARY.items():
+        if work not in same_machine | distant:
+            raise ValueError(f"no recorded run has {work!r}, which the README shows")
+        rows += f"| {name} | {same_machine.get(work, 'not measured')} | {distant.get(work, 'not measured')} |\n"
+    head = r"\| call \| on the same machine \| 20 ms away \|\n.*\n"
+    return re.sub(rf"({head})(?:\|.*\n)*", lambda match: match[1] + rows, readme)
+
+
+def _our_ratios(tables: Sequence[dict[str, Any]]) -> dict[str, str]:
+    """Return our wall time divided by that of version 4, for each work."""
+    return {work: ratio for table in tables for work, client, _, ratio, *_ in table["rows"] if client == "ours"}
+
+
+def _ratios_of_round_trips(benchmarks_page: str) -> dict[str, str]:
+    """Return the same for `scripts/bench round_trips`, whose times are recorded only in `benchmarks/README.md`."""
+    (table,) = re.findall(r"\| \| this client, 20 ms away \| version 4 \|.*\n.*\n((?:\|.*\n)+)", benchmarks_page)
+    ratios: dict[str, str] = {}
+    for row in table.splitlines():
+        work, ours, theirs, *_ = row.strip("| ").split(" | ")
+        ratios[work] = f"{float(ours.replace(',', '')) / float(theirs.replace(',', '')):.2f}"
+    return ratios
+
+
 def _distance(table: dict[str, Any]) -> str:
     """Return the part of a table's title that tells the round trip, such as ", 200 ms away", or ""."""
     return "".join(re.findall(r", \d+ ms away", table["title"]))
@@ -185,6 +227,9 @@ def main() -> None:
         for name in runs.keys() & {"distant", "everyday", "hybrid", "sorts"}:
             page = with_times(page, runs[name], name)
         path.write_text(page, "utf-8")
+    readme = ROOT / "README.md"
+    benchmarks_page = (ROOT / "benchmarks" / "README.md").read_text("utf-8")
+    readme.write_text(with_summary(readme.read_text("utf-8"), runs, benchmarks_page), "utf-8")
     for name in ("server", "distant"):
         draw(runs[name], ROOT / "docs" / "images" / f"benchmark-{name}.svg")
 

@@ -63,6 +63,8 @@ def test_each_line_runs_and_does_its_task(url):
     assert_tasks_are_done(results)
     assert results["by uuid, with `additional.vector`"].additional.vector == [1.0, 0.0]
     assert sorted(results["the vectors of all objects"]) == [[0.0, 1.0], [1.0, 0.0]]
+    assert results["the second page"] == []
+    assert [hit.slug for hit in results["sorted hits"]] == ["eels", "tides"]
     with weaviate.Client(url) as client:
         assert client.schema.exists("Editor")
 

@@ -1,4 +1,4 @@
-"""What the guide to testing advises for mocks, vcrpy, respx and pytest-httpx, with the real tools."""
+"""What the manual advises for mocks, vcrpy, respx and pytest-httpx, with the real tools."""
 
 import asyncio
 import re
@@ -15,7 +15,7 @@ from tests.support.paths import ROOT
 
 pytestmark = [pytest.mark.large_package, pytest.mark.each_commit]
 
-GUIDE = (ROOT / "docs" / "guides" / "testing.md").read_text("utf-8")
+GUIDE = (ROOT / "docs" / "reference" / "connections.md").read_text("utf-8")
 KEY = weaviate.AuthApiKey("key")
 REAL, MOCKED = {"hostname": "real"}, {"hostname": "mocked"}
 

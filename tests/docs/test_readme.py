@@ -1,4 +1,4 @@
-"""The examples of the README that need generated types, its `Article`, and its table of pages."""
+"""The examples of the README that need generated types, its `Article`, and its tables of speed and of pages."""
 
 import json
 import re
@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from weaviate_codegen.cli import main as codegen
 
+from benchmarks import recorded_runs
 from tests.docs import projects
 from tests.support.pages import LIBRARY_SCHEMA, blocks, shown_output
 from tests.support.paths import ROOT
@@ -45,7 +46,7 @@ def test_the_typed_search_prints_what_it_shows(library, capsys):
 
 
 def test_the_first_screen_shows_the_query_of_the_typed_search():
-    *query, _typo = FIRST_SCREEN
+    *query, _empty, _typo, _wrong_type = FIRST_SCREEN
 
     assert query == [line.strip() for line in TYPED[-3:-1]]
 
@@ -57,7 +58,7 @@ def test_type_checkers_accept_the_program_and_find_each_mistake_that_the_readme_
     [(typo, name), (text, number)] = re.findall(r"`([^`]+)` for `([^`]+)`", README.read_text("utf-8"))
     programs = {
         "search.py": program,
-        "first_screen.py": f"{program}\n{FIRST_SCREEN[-1]}",
+        "first_screen.py": "\n".join([program, *FIRST_SCREEN[-2:]]),
         "typo.py": program.replace(name, typo),
         "wrong_type.py": program.replace(number, text),
     }
@@ -66,7 +67,12 @@ def test_type_checkers_accept_the_program_and_find_each_mistake_that_the_readme_
 
     errors = {(message.file, message.line) for message in check(Path.cwd(), *programs) if message.is_error}
 
-    assert errors == {("first_screen.py", last_line + 1), ("typo.py", last_line), ("wrong_type.py", last_line - 1)}
+    assert errors == {
+        ("first_screen.py", last_line + 1),
+        ("first_screen.py", last_line + 2),
+        ("typo.py", last_line),
+        ("wrong_type.py", last_line - 1),
+    }
 
 
 @pytest.mark.tools
@@ -133,10 +139,22 @@ def test_each_article_of_the_first_pages_has_the_properties_of_the_readme():
     assert [properties_of(of_the_readme).keys() <= properties_of(each).keys() for each in others] == [True] * 3
 
 
+def test_the_table_of_speed_has_the_recorded_figures():
+    runs = {path.stem: json.loads(path.read_text()) for path in ROOT.glob("benchmarks/results/*.json")}
+    benchmarks_page = (ROOT / "benchmarks" / "README.md").read_text("utf-8")
+    readme = README.read_text("utf-8")
+
+    assert "| a count |" in readme
+    assert recorded_runs.with_summary(readme.replace("| a count |", "| outdated |"), runs, benchmarks_page) == readme
+
+
 def test_the_navigation_of_the_site_begins_with_the_pages_to_start_with():
     table = "".join(line for line in README.read_text("utf-8").splitlines() if line.startswith("|"))
     listed = re.findall(r"\]\(docs/(.*?)\.md", table)
-    (_, first_group), *_ = blocks(ROOT / "docs" / "index.md", ("{toctree}",))
+    to_start_with = [page for page in listed if page.startswith("guides/") or "/" not in page]
+    groups = blocks(ROOT / "docs" / "index.md", ("{toctree}",))
+    navigation = [line for _, group in groups for line in group if line and not line.startswith(":")]
 
     assert listed[0] == "tutorial"
-    assert [line for line in first_group if line and not line.startswith(":")] == listed
+    assert navigation[: len(to_start_with)] == to_start_with
+    assert set(listed) <= set(navigation)

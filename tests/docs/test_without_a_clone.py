@@ -35,8 +35,8 @@ def test_a_page_needs_no_clone(page):
 
 
 def test_after_its_step_to_install_the_readme_needs_no_clone():
-    beginning, rest = README.read_text("utf-8").split("**2. Describe your data.**")
-    first_screen, _ = beginning.split("## Start a new project")
+    beginning, rest = README.read_text("utf-8").split("In your project's folder, save a schema")
+    first_screen, _ = beginning.split("## Your first search")
 
     assert re.findall(r"scripts/\w+", first_screen) == ["scripts/quickstart", "scripts/test"]
     assert lines_that_need_a_clone(rest) == []

@@ -60,7 +60,7 @@ def test_pictures_folders_and_sections_have_their_own_addresses(tmp_path):
 
     assert f"]({ADDRESS}/raw/{TAG}/docs/images/editor.svg)" in description
     assert f"]({ADDRESS}/tree/{TAG}/examples)" in description
-    assert f"]({ADDRESS}/blob/{TAG}/README.md#start-a-new-project)" in description
+    assert f"]({ADDRESS}/blob/{TAG}/README.md#your-first-search)" in description
     assert "](https://github.com/weaviate/weaviate)" in description
 
 
