@@ -1,4 +1,4 @@
-"""A reader follows the README, and then the pages of its table, on one real server. No page cleans up."""
+"""A reader follows the README, and then the start pages and guides of its table, on one real server. No page cleans up."""
 
 import asyncio
 import re
@@ -13,7 +13,7 @@ from weaviate_codegen.cli import main as codegen
 
 import weaviate
 from tests.docs import cheat_sheet, projects
-from tests.support.pages import LIBRARY_SCHEMA, blocks, follow_a_guide
+from tests.support.pages import LIBRARY_SCHEMA, PASSAGES_SCHEMA, blocks, follow_a_guide
 from tests.support.paths import ROOT
 from tests.support.servers import NEWEST
 from tests.support.tools import run_python
@@ -23,7 +23,8 @@ pytestmark = [pytest.mark.tools, pytest.mark.starts_server(NEWEST)]
 README = ROOT / "README.md"
 CHEAT_SHEET = ROOT / "docs" / "cheat-sheet.md"
 GUIDES = ROOT / "docs" / "guides"
-OTHER_GUIDES_WITH_ARTICLES = [GUIDES / f"{name}.md" for name in ("async", "vectors", "updates")]
+FIRST_GUIDE_THAT_DELETES = GUIDES / "updates.md"
+SCHEMA_CHANGES = ROOT / "docs" / "operations" / "schema-changes.md"
 FIND_EARLIER_ARTICLES = {"schema", "objects", "queries", "search", "import", "async", "vectors", "updates"}
 """The guides that may print more than they show, because they find the articles of earlier pages."""
 FIRST_GUIDES = [GUIDES / f"{name}.md" for name in ("objects", "queries", "import")]
@@ -47,21 +48,23 @@ def url(server):
 
 @pytest.fixture
 def new_folder(tmp_path_factory, monkeypatch):
-    """Return a function that enters an empty folder, from which the next import reads `library`."""
+    """Return a function that enters an empty folder, from which the next import reads the generated modules."""
 
     def new_folder():
         folder = tmp_path_factory.mktemp("project")
         monkeypatch.chdir(folder)
         monkeypatch.syspath_prepend(folder)
         monkeypatch.delitem(sys.modules, "library", raising=False)
+        monkeypatch.delitem(sys.modules, "passages", raising=False)
         return folder
 
     return new_folder
 
 
-def pages_of_the_table():
+def pages_to_read():
+    """Return the start pages and the guides of the README's table, in its order. The others are for look-up."""
     table = "".join(line for line in README.read_text("utf-8").splitlines() if line.startswith("|"))
-    return [ROOT / path for path in re.findall(r"\]\((docs/.*?\.md)", table)]
+    return [ROOT / path for path in re.findall(r"\]\((docs/(?:guides/)?[\w-]+\.md)", table)]
 
 
 def command_of(page, start):
@@ -83,9 +86,10 @@ def follow_the_tutorial(folder, url):
 
 def generate_the_classes_of_the_guides():
     """Use the schema as it is, although the server has no modules."""
-    shutil.copy(LIBRARY_SCHEMA, ".")
-    command = command_of(GUIDES / "schema.md", "weaviate-codegen classes --strict --schema library")
-    assert codegen(command) == 0
+    for schema in LIBRARY_SCHEMA, PASSAGES_SCHEMA:
+        shutil.copy(schema, ".")
+        command = command_of(GUIDES / "schema.md", f"weaviate-codegen classes --strict --schema {schema.name}")
+        assert codegen(command) == 0
 
 
 def follow(page, url, capsys):
@@ -100,7 +104,8 @@ def empty_the_classes(url):
 
 @pytest.mark.each_commit
 def test_each_page_runs_on_what_the_pages_before_it_have_left(url, new_folder, capsys):
-    first, second, *others = pages_of_the_table()
+    first, second, *others = pages_to_read()
+    deleting = others.index(FIRST_GUIDE_THAT_DELETES)
     assert [first, second] == [projects.TUTORIAL, CHEAT_SHEET]
 
     follow_the_readme(new_folder(), url)
@@ -109,7 +114,7 @@ def test_each_page_runs_on_what_the_pages_before_it_have_left(url, new_folder, c
     asyncio.run(cheat_sheet.run_page(CHEAT_SHEET, url, cheat_sheet.SET_UP + MODEL_OF_THE_CHEAT_SHEET))
     new_folder()
     generate_the_classes_of_the_guides()
-    for page in others:
+    for page in others[:deleting]:
         follow(page, url, capsys)
 
     with weaviate.Client(url) as client:
@@ -118,7 +123,7 @@ def test_each_page_runs_on_what_the_pages_before_it_have_left(url, new_folder, c
     assert [each for each in differences if not each.endswith("is only on the server")] == []  # keys that users chose
     assert {"ocean", "krill", "tide-pools"} <= slugs  # those of the README and the tutorial are still there
 
-    for page in OTHER_GUIDES_WITH_ARTICLES:
+    for page in [*others[deleting:], SCHEMA_CHANGES]:
         follow(page, url, capsys)
 
 
