@@ -1,4 +1,4 @@
-"""Wrong names that the server takes without an error: in a filter's path, in a group, and in a grouped task."""
+"""Refuses wrong names that the server accepts without an error: in a filter's path, a group or a grouped task."""
 
 from typing import Any
 
@@ -60,7 +60,11 @@ class ClassInPath(Workaround):
                     yield from self._refuse_other_class(owner, reference, target)
 
     def _refuse_other_class(self, owner: str, reference: str, target: str) -> StageFlow[None]:
-        """Raise, unless the definition of `owner` was stale, or an alias explains the difference."""
+        """Raise `QueryValueError` because a cross-reference does not lead to the class `target`.
+
+        First read the class `owner` again. Don't raise if its cached definition was stale, or if one of the two class
+        names is an alias of the other.
+        """
         definition = yield from LookUps(self.server.query, "Write", owner).definition_if_known()
         targets = reference_targets(definition).get(reference, [target])
         named = yield from self.server.recent_class(target)
@@ -73,7 +77,10 @@ class ClassInPath(Workaround):
 
 
 def _rows_prove_matches(request: ClassRequest, clauses: list[JsonObject]) -> bool:
-    """Return True if each row of a request has a reference that matches each of these conditions."""
+    """Return True if any returned row would prove that the paths of these conditions are valid.
+
+    That holds if each row must satisfy all of them, because a condition with a wrong class matches nothing.
+    """
     required = [*required_filters(request.where)]
     return request.kind == "Get" and all(
         each in required and each.get("operator") != "ContainsNone" for each in clauses
@@ -139,7 +146,10 @@ class TaskNames(Workaround):
 
 
 def _unselected_task_names(request: ClassRequest) -> list[list[str]]:
-    """Return the `properties` of each grouped task, unless the server checks one of them as a selected field."""
+    """Return the `properties` of each grouped task that the client must check.
+
+    A task is left out if the query also selects one of its properties, because the server checks selected names.
+    """
     tasks = (section(field.arguments, "groupedResult") for _, field in request.nested({"generate"}))
     lists = (listed(task.get("properties")) for task in tasks if task.get("task"))
     return [names for names in lists if names and not any(map(request.key_of, names))]

@@ -58,7 +58,7 @@ def combined(operator: str, *operands: JsonObject) -> JsonObject:
 
 
 def negation(where: JsonObject) -> JsonObject:
-    """Return the filter for all other objects. It removes a Not if it can, because older servers lack that operator."""
+    """Return the negation of a filter. For a Not, return its operand, because older servers lack that operator."""
     if where["operator"] == "Not":
         operand: JsonObject = where["operands"][0]
         return operand
@@ -124,10 +124,11 @@ def _lacks_order(key: Any) -> bool:
 
 
 def without_index(keys: Sequence[JsonObject]) -> list[JsonObject]:
-    """Return sort keys with the same order, for which the server compares the stored values of all matches.
+    """Return equivalent sort keys that make the server sort by the stored values, and not by an index.
 
-    The server may read the index of the first key, which lacks the objects without a value. So a nested path of that
-    property goes first. The server accepts it, but has no index and no value for it, so all objects tie.
+    The server may read the index of the first key, which lacks the objects without a value. So a dummy key goes first:
+    a nested path of that property. The server accepts it, but has no index and no value for it, so all objects tie.
+
     https://github.com/weaviate/weaviate/blob/v1.41.3/entities/filters/sort_validator.go#L41-L84
     """
     name = property_of(keys[0])
@@ -171,7 +172,7 @@ def property_of(clause: Any) -> str | None:
 
 
 def counted_path(clause: JsonObject) -> list[str]:
-    """Return the path of a condition, with "author" in place of "len(author)"."""
+    """Return the path of a condition without `len(...)`: "len(author)" becomes "author"."""
     return [measured_property(step) or step for step in listed(clause["path"])]
 
 
@@ -230,7 +231,7 @@ def has_unknown_keys(where: Any) -> bool:
 
 
 def has_doubtful_index(clause: JsonObject) -> bool:
-    """Return True for a condition whose index can be wrong, so that a workaround looks at its matches."""
+    """Return True for a condition on null, a geo range or a length. The server's index for these can be wrong."""
     return clause.get("operator") in {"IsNull", "WithinGeoRange"} or (property_of(clause) or "").startswith("len(")
 
 

@@ -44,7 +44,7 @@ type ReadObjects = Callable[[JsonObject, int], Flow[list[JsonObject] | None]]
 type Confirm = Callable[[Callable[[str], Flow[dict[str, JsonObject]]], int], Flow[dict[str, JsonObject]]]
 """A function that gets a query for a consistency level and its limit, and returns the rows that replicas confirm."""
 
-_FILLING = 0.7
+_FILL_FACTOR = 0.7
 """The target number of matches in a range, as a fraction of the limit. A range over the limit must be read again."""
 
 _SAMPLE = 500
@@ -81,11 +81,11 @@ class ExpiredMatches(Protocol):
     def rows(
         self, where: JsonObject | None, shown: Collection[str], paths: Sequence[list[str]]
     ) -> Flow[dict[str, JsonObject]]:
-        """Return by uuid the matches besides those `shown`, with the values at these paths."""
+        """Return the expired matches by uuid, with their values at `paths`. `shown` are the other matches."""
         ...
 
     def among(self, where: JsonObject, uuids: Collection[str]) -> Flow[set[str]]:
-        """Return those of the `uuids` that are such matches."""
+        """Return those of the `uuids` that match a filter and have expired."""
         ...
 
 
@@ -180,7 +180,7 @@ class MatchFinder:
         return [*found, *hidden]
 
     def _query(self, where: JsonObject | None, limit: int, selected: Sequence[str] = ()) -> Flow[dict[str, JsonObject]]:
-        """Return up to `limit` rows by uuid. The caller must not use the matches of a full page."""
+        """Return up to `limit` matches by uuid. A full page may lack matches, so the caller must not rely on it."""
         find = partial(self._queries.find, self._name, self._tenant, where, limit, selected)
         return find() if self._confirm is None else self._confirm(find, limit)
 
@@ -252,7 +252,10 @@ class MatchFinder:
         return False
 
     def _has_only_small_ints(self, name: str) -> bool:
-        """Return True if this read has checked a property in the last minute. A write checks it for each page."""
+        """Return True if this reader has found no int beyond 32 bits in a property, within the last minute.
+
+        Always False for a write, which checks the property for each page.
+        """
         return name in self._small_int_stamps and self._apis.caches.is_current(self._small_int_stamps[name])
 
     def _read_whole(
@@ -286,9 +289,9 @@ class MatchFinder:
     def _read_rows(
         self, where: JsonObject | None, limit: int, properties: Sequence[str]
     ) -> Flow[tuple[dict[str, JsonObject], bool]]:
-        """Return matches by uuid with the given properties, and a flag.
+        """Return the matches by uuid with the given properties, and True if these are all matches.
 
-        The flag is True if the filter has at most `limit` matches, so that the rows are complete.
+        They are all if the filter has at most `limit` matches.
         """
         selected = [*properties, *(self._exact.selection if self._exact else ())]
         # A server hides the objects that have expired by a date if a query selects that date, or has no filter.
@@ -452,7 +455,7 @@ def _earlier_end(uuids: Sequence[str], start: int, end: int, attempt: int) -> in
 
 def _step(found: int, size: int, limit: int) -> int:
     """Estimate the size of the uuid range for the next batch, given that a range of `size` had `found` objects."""
-    return int(size * min(8, _FILLING * limit / found)) if found else END
+    return int(size * min(8, _FILL_FACTOR * limit / found)) if found else END
 
 
 # Evaluates the range conditions of a filter in the client, so that reading all matches takes linear time.

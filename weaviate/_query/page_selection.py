@@ -19,7 +19,7 @@ _SEARCH_VALUES = frozenset({"certainty", "distance", "explainScore", "id", "quer
 
 
 def share_profile(hits: Sequence[JsonObject]) -> None:
-    """Copy the profile of a search, which only its first hit has, to all hits. Any of them can start a page."""
+    """Copy the `queryProfile` of the first hit to all hits, because any of them can be the first of a page."""
     if hits and "queryProfile" in hits[0]:
         for hit in hits:
             hit["queryProfile"] = hits[0]["queryProfile"]
@@ -50,12 +50,12 @@ class PageSelection:
 
     @property
     def hit_field(self) -> SelectedField:
-        """The `_additional` for a search that returns only hits: the uuid and the `search_values`."""
+        """The `_additional` field for a search that returns no properties: the uuid and the `search_values`."""
         return ADDITIONAL.with_fields({each.name: each for each in (ID, *self.search_values)}.values())
 
     @property
     def whole_fields(self) -> list[SelectedField]:
-        """The fields for a search that returns the objects too. Each row has its hit under `hit_key`."""
+        """The fields for a search that returns whole objects. A row has the search's own values under `hit_key`."""
         of_hit = self.hit_field.fields
         fields = self.objects_query.fields
         return [each.with_fields([*each.fields, *of_hit]) if each.name == ADDITIONAL.name else each for each in fields]

@@ -29,7 +29,7 @@ from weaviate.types import JsonObject
 
 
 def _run_embedded(run: Callable[[StagedQuery], Flow[JsonObject]], query: StagedQuery) -> Flow[JsonObject]:
-    """Embed before all stages, so that their repeated requests share one call of the model."""
+    """Embed the search texts of a query, and then run it. All requests of the stages so share one call of the model."""
     from weaviate._query.declared_searches import with_declared_vectors  # other clients don't load `Embed`
 
     return (yield from run((yield from with_declared_vectors(query))))
@@ -39,8 +39,10 @@ class QueryApi:
     """Runs the queries of one client through the stages.
 
     Jobs such as iterations, exports, deletes and updates also use this class, to apply workarounds to their filters and
-    to count and find objects. With `knows_names`, the queries were built from the class's definition, so a property
-    without values is no reason to read the class again.
+    to count and find objects.
+
+    Set `knows_names` if the queries are built from the class's definition. A property without values then can't be a
+    misspelled name, so the class is not read again to check it.
     """
 
     _uuids_at_once = 1000
@@ -158,7 +160,7 @@ class QueryApi:
         return dict(zip(uuids_of(rows), rows, strict=True))
 
     def with_uuids(self, query: GetQuery[Any], tenant: str | None, uuids: Sequence[str]) -> Flow[list[JsonObject]]:
-        """Return the rows that a query without a filter selects of the objects with these uuids."""
+        """Run a query for the objects with these uuids, and return its rows. The query must have no filter."""
         return self._rows_in_parts(query.with_limit(len(uuids)), by_uuids(uuids), tenant, as_written=True)
 
     def among(
@@ -175,8 +177,9 @@ class QueryApi:
     def consistency_of(
         self, name: str, tenant: str | None, uuids: Sequence[str], level: str, selected: Sequence[str] = ()
     ) -> Flow[dict[str, bool | None]]:
-        """Map each of the `uuids` that one replica has to True if the replicas that `level` asks have the same version.
+        """Return for each of the `uuids` whether its replicas agree, at the consistency `level`.
 
+        A uuid is left out if the replica that answers lacks the object.
         The values are None if `level` is "", or if the class has no replicas.
         """
         found: dict[str, bool | None] = {}
@@ -198,7 +201,7 @@ class QueryApi:
     def consistency_after(
         self, name: str, tenant: str | None, after: str, limit: int, level: str
     ) -> Flow[dict[str, bool | None]]:
-        """Return what `consistency_of` does, for the next `limit` uuids after `after`. "" is the start."""
+        """Return whether the replicas agree on each of the next `limit` objects after a uuid. "" is the start."""
         query = GetQuery[Any](name, None, None).with_additional(["id", "isConsistent"]).with_consistency_level(level)
         query.with_limit(limit)
         if after:
@@ -207,7 +210,7 @@ class QueryApi:
         return {row["_additional"]["id"]: row["_additional"].get("isConsistent") for row in rows}
 
     def rows(self, query: ClassQuery[Any], tenant: str | None, where: Any) -> Flow[list[JsonObject]]:
-        """Return the rows of a query, as it is written. `where` is its filter, or None."""
+        """Run a query with the filter `where` or None, without the workarounds for filters, and return its rows."""
         if where is None:
             return self._rows(query.copy(), tenant, as_written=True)
         return self._rows_in_parts(query, where, tenant, as_written=True)

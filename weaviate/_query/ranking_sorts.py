@@ -80,7 +80,10 @@ def _check_path(path: list[str], definition: JsonObject, place: str) -> None:
 
 
 def _ranking_key(key: JsonObject, name: str, definition: JsonObject) -> RankingKey | None:
-    """Return None for a nested object or its property, by which all objects tie in a sorted list too."""
+    """Return the `RankingKey` for a sort key, or None for a nested object or its property.
+
+    The server can't sort a list by these either: all objects tie.
+    """
     if name in _METADATA:
         return RankingKey(*_METADATA[name], is_descending(key), is_metadata=True)
     known = properties_by_name(definition).get(name)
@@ -91,7 +94,7 @@ def _ranking_key(key: JsonObject, name: str, definition: JsonObject) -> RankingK
 
 
 def _compared(value: Any, data_type: str) -> list[Any]:
-    """Return what the server compares of a value. Lists are compared item by item, and no value is the lowest."""
+    """Return the form in which the server compares a value: a list, which is empty for a missing value."""
     if value is None:
         return [""] if data_type == "text" else []
     form = int if data_type == "timestamp" else SORT_FORMS.get(data_type.removesuffix("[]"))
@@ -99,7 +102,7 @@ def _compared(value: Any, data_type: str) -> list[Any]:
 
 
 def _type_of(values: Sequence[Any]) -> str:
-    """Return the data type that the values of a property show, for an API key that may not read the class."""
+    """Guess the data type of a property from its values. This is for an API key that may not read the class."""
     items = [item for value in values for item in listed(value)]
     suffix = "[]" if list in map(type, values) else ""
     if all(isinstance(item, str) for item in items):

@@ -57,7 +57,7 @@ class ReferencePath(NamedTuple):
 
     @property
     def starts_at_hits(self) -> bool:
-        """True if the path starts at the hits of a group. Only then does it have keys that are no cross-references."""
+        """True if the path starts at the hits of a group, and not at a row of the answer."""
         return len(self.keys) > self.depth
 
 

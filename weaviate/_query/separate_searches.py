@@ -41,9 +41,10 @@ class SeparateSearch:
         return list(section(answer.get("data"), self.root.key).get(request.key) or ())
 
     def added_to(self, answer: JsonObject, flow: StageFlow[Rows | None]) -> StageFlow[JsonObject]:
-        """Return a copy of `answer` with the rows that `flow` returns, or with null and the errors of its request.
+        """Run `flow`, and return a copy of `answer` that has its rows under this search's key.
 
-        If a request returns no data at all, return its answer instead. Keys are sorted, as the server sorts them.
+        If a request fails, the copy has null and the errors instead. If the request returns no data at all, return its
+        own answer. Keys are sorted, as the server sorts them.
         """
         try:
             rows = yield from flow
@@ -59,7 +60,7 @@ class SeparateSearch:
 def answer_without(
     searches: Iterable[SeparateSearch], roots: Iterable[SelectedField], ask: Ask
 ) -> StageFlow[JsonObject]:
-    """Send what the root fields select apart from `searches` in one request, if anything is left."""
+    """Send the query without the classes of `searches`, and return its answer. Send nothing if no class is left."""
     apart = {id(search.request) for search in searches}
     kept = [(root, root.with_fields(each for each in root.fields if id(each) not in apart)) for root in roots]
     if rest := [left for root, left in kept if left.selection or not root.fields]:

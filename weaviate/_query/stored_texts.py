@@ -1,24 +1,4 @@
-"""The lookups that show whether the words of a condition find other texts than its whole values do.
-
-With the tokenization "field", a typed `==` needs none. For a split text, a call takes these further requests:
-
-* None, for a list or search whose rows all have the wanted text. A later page first reads the texts of earlier pages.
-* Usually two, for a list or a keyword or vector search with other texts among its rows, or with `!=` or a range: the
-  texts of its first candidates, and then the page.
-* One aggregate for each condition, which reads all objects that have the words: for a count, an aggregate, groups, a
-  prompt, a hybrid search with other texts among its rows, a boost, MMR, or a condition within `|` or `~`. A range, or
-  a list with over 100 different items, takes more.
-
-In the worst case, the client reads the texts of all objects that have the words, about 7,000 in each request. It then
-sends the uuids of the matches or of the others, whichever are fewer. Each takes about 1 KB of memory. That happens:
-
-* for the calls of the last item except a count, if another text has only the wanted words, as "Open" has those of
-  "open", or if hundreds of different texts have them.
-* for a page that is not among its first 10,000 candidates, and for a search by text. That search can then pay for a
-  second embedding, as a hybrid search can.
-* for a count, if the text is in a list or behind a cross-reference, or if the other texts are too many for an
-  aggregate, as in a range of unique texts.
-"""
+"""Lookups of the texts that a class stores, which show whether a filter by words finds only the wanted texts."""
 
 import re
 from collections import Counter
@@ -74,13 +54,19 @@ _PREFIX = re.compile(r"[^*?]+\**")
 
 
 def owner_definition(server: LookUps, clause: JsonObject) -> StageFlow[JsonObject]:
-    """Return the class that has the property of a write's condition, or {}. Only a referenced class may be cached."""
+    """Return the definition of the class that has a condition's property, or {} if it can't be read.
+
+    This is for writes, so the filtered class is read again. A referenced class may come from the cache.
+    """
     path = listed(clause["path"])
     return server.recent_class(path[-2]) if len(path) > 1 else server.definition_if_known()
 
 
 def with_expiry_and_uuid(server: LookUps, selection: Sequence[str]) -> str:
-    """Return a selection with the uuid, and in local mode with the date of a time to live, which it warns without."""
+    """Return a GraphQL selection of these fields and the uuid.
+
+    In local mode, also select the date of the class's time to live. Local mode warns about a query that leaves it out.
+    """
     is_local = server.connection.apis.server_clock.local_time is not None
     date = expiry_property(server.last_seen_class(server.class_name)) if is_local else None
     return " ".join(filter(None, [*selection, date, UUID]))
@@ -94,7 +80,10 @@ def rows_with_texts(
     *,
     sort: Sequence[JsonObject] | None = None,
 ) -> StageFlow[tuple[Rows, bool]]:
-    """Return a sample of the matches, or up to `limit`, with their uuids, and True if no other match is left."""
+    """Return up to `limit` matches with their uuids and `selection`, and True if these are all matches.
+
+    Without a limit, read a small sample.
+    """
     where = read_whole(where) if lone_range(where) else where  # or the page has only the lowest words
     arguments: JsonObject = {"where": where, "sort": sort} if sort else {"where": where}
     rows, limit = yield from server.first_rows(with_expiry_and_uuid(server, selection), limit or _SAMPLE, **arguments)
@@ -111,8 +100,12 @@ def lists_all_targets(server: LookUps) -> bool:
     return not expiry_filter(definition) and replication_factor(definition) == 1
 
 
-class Tally(NamedTuple):
-    """The most frequent texts of some objects, each with its number of occurrences, and the number of the objects."""
+class TextCounts(NamedTuple):
+    """The most frequent texts of a property, among the matches of a filter.
+
+    `occurrences` maps each text to its count, and `objects` is the number of matches. `is_complete` is True if the
+    matches have no other text.
+    """
 
     occurrences: dict[str, int]
     objects: int
@@ -120,11 +113,11 @@ class Tally(NamedTuple):
 
     @staticmethod
     def selection(name: str, most: int) -> str:
-        """Return the field of an aggregate that lists up to `most` texts of a property, and shows if it has more."""
+        """Return the aggregate field that lists a property's `most` most frequent texts, and one more if it exists."""
         return f"{name}{{topOccurrences(limit:{most + 1}){{value occurs}}}}"
 
     @classmethod
-    def of(cls, rows: Rows, key: str, most: int) -> Tally:
+    def of(cls, rows: Rows, key: str, most: int) -> TextCounts:
         """Read the answer to an aggregate that has the `selection` under `key`."""
         top = [each for row in rows for each in listed(section(row, key).get("topOccurrences"))]
         objects = sum(section(row, "meta").get("count") or 0 for row in rows)
@@ -132,25 +125,36 @@ class Tally(NamedTuple):
 
 
 def most_texts(text: TextCondition) -> int:
-    """Return how many texts to list for a condition. The server compares each stored text with all listed ones."""
+    """Return how many texts an aggregate should list for a condition.
+
+    The number is kept low, because the server compares each stored text with all listed ones.
+    """
     return _TEXTS_IN_RANGE if text.operator in RANGES else _OTHER_TEXTS + 2 * len(text.values)
 
 
-def tally(server: LookUps, text: TextCondition, where: JsonObject) -> StageFlow[Tally]:
-    """Return the texts that the matches of `where` have in the property of a condition. It takes one aggregate."""
+def count_texts(server: LookUps, text: TextCondition, where: JsonObject) -> StageFlow[TextCounts]:
+    """Count the texts in a condition's property among the matches of `where`, with one aggregate."""
     name, most = text.path[-1], most_texts(text)
-    return Tally.of((yield from server.aggregate(f"meta{{count}} {Tally.selection(name, most)}", where)), name, most)
+    return TextCounts.of(
+        (yield from server.aggregate(f"meta{{count}} {TextCounts.selection(name, most)}", where)), name, most
+    )
 
 
 def has_no_other_texts(server: LookUps, text: TextCondition, where: JsonObject) -> StageFlow[bool]:
-    """Return True if an aggregate shows that no other text among the matches of `where` has a word of a condition."""
-    stored = yield from tally(server, text, where)
+    """Return True if a condition finds only its own texts by words, among the matches of `where`.
+
+    It does if an aggregate lists all stored texts, and no other one shares a word with the condition's values.
+    """
+    stored = yield from count_texts(server, text, where)
     others = text.sharing_words(stored.occurrences.keys() - text.values, server.release)
     return stored.is_complete and not others and _has_own_words(text)
 
 
 def narrowed_by_stored(server: LookUps, words: WordFilter, scope: Simplified) -> StageFlow[WordFilter]:
-    """Return the filter with what an aggregate shows about the texts of its candidates within `scope`."""
+    """Look up the texts that the candidates of a filter have, and return a filter that excludes the wrong ones.
+
+    Only the candidates within `scope` count. The filter stays as it is if an aggregate can't tell them apart.
+    """
     text = words.text
     is_single = not text.is_list and len(text.path) == 1
     if isinstance(text, StopWords) or not _has_own_words(text) or (not is_single and words.candidates is True):
@@ -161,26 +165,31 @@ def narrowed_by_stored(server: LookUps, words: WordFilter, scope: Simplified) ->
         candidates = text.with_words(text.values, server.release)
     else:
         candidates = joined("And", [scope, words.candidates])
-    stored = yield from tally(server, text, as_filter(candidates, server.release))
+    stored = yield from count_texts(server, text, as_filter(candidates, server.release))
     if is_single:
         may_have_nulls = words.candidates is True or bool(text.wordless(server.release))
         has_nulls = may_have_nulls and sum(stored.occurrences.values()) < stored.objects
-        narrower = words.beside(stored.occurrences.keys() - text.values, are_all=stored.is_complete and not has_nulls)
+        narrower = words.given_other_texts(
+            stored.occurrences.keys() - text.values, are_all=stored.is_complete and not has_nulls
+        )
         if stored.is_complete or narrower.excluded == words.excluded or words.excluded:
             return narrower
         return (yield from narrowed_by_stored(server, narrower, scope))  # the rarer texts may have these words too
     if stored.is_complete or not text.is_list or len(text.values) * FEW > stored.objects:
-        return words.beside(stored.occurrences.keys() - text.values, are_all=stored.is_complete)
+        return words.given_other_texts(stored.occurrences.keys() - text.values, are_all=stored.is_complete)
     for value in sorted(text.values):
         where = as_filter(joined("And", [candidates, text.with_words([value], server.release)]), server.release)
         number = stored.objects if len(text.values) == 1 else (yield from server.count(where))
         if number and (yield from _lists_with(server, text, value, where)) < number:
             return words
-    return replace(words, doubted=False)
+    return replace(words, ambiguous=False)
 
 
 def _has_own_words(text: TextCondition) -> bool:
-    """Return False for a ContainsAll in which one item can stand in for another, or has no word."""
+    """Return True unless the condition is a ContainsAll whose values share a word, or have none.
+
+    For such a condition, one stored item could supply the words of two values.
+    """
     if text.operator != "ContainsAll":
         return True
     if not text.can_split:
@@ -190,17 +199,21 @@ def _has_own_words(text: TextCondition) -> bool:
 
 
 def _lists_with(server: LookUps, text: TextCondition, item: str, where: JsonObject) -> StageFlow[int]:
-    """Return how many matches of `where` have an item, or less if it is rare. Unlike a tally, groups count lists."""
+    """Count the matches of `where` whose list has the text `item`. The result is 0 if that text is rare.
+
+    This uses groups, because `count_texts` would count a list twice if it repeats the item.
+    """
     groups = yield from server.aggregate("groupedBy{value} meta{count}", where, groupBy=text.path, limit=_GROUPS)
     return sum(group["meta"]["count"] for group in groups if group["groupedBy"]["value"] == item)
 
 
-def compared(
+def compare_texts(
     server: LookUps, text: TextCondition, where: Simplified, wants_matches: Callable[[int, int], bool]
 ) -> StageFlow[tuple[PackedUuids, bool]]:
-    """Read the texts of all matches of `where`. Return the uuids that satisfy a condition and True, or the rest.
+    """Read all matches of `where`, and compare their texts with a condition in the client.
 
-    `wants_matches` chooses the side by the numbers of both. A side that seems unwanted and far larger is not kept.
+    Return (the uuids that satisfy it, True), or (the uuids that don't, False). `wants_matches` gets the sizes of both
+    lists, and chooses one. To save memory, the other list is dropped once it is far longer.
     """
     sides = {True: PackedUuids(), False: PackedUuids()}
     numbers = Counter[bool]()
@@ -218,10 +231,10 @@ def compared(
     wanted = wants_matches(numbers[True], numbers[False])
     if wanted in sides:
         return sides[wanted], wanted
-    return (yield from compared(server, text, where, lambda _matches, _others: wanted))  # the first pages misled
+    return (yield from compare_texts(server, text, where, lambda _matches, _others: wanted))  # the first pages misled
 
 
-def count_compared(server: LookUps, text: TextCondition, where: Simplified) -> StageFlow[int]:
+def count_exact_matches(server: LookUps, text: TextCondition, where: Simplified) -> StageFlow[int]:
     """Read the texts of all matches of `where`, and return how many satisfy a condition."""
     numbers: list[int] = []
     yield from _read_texts(server, text, where, lambda rows: numbers.append(sum(map(text.matches, rows))))
@@ -246,7 +259,7 @@ def _read_texts(
 
 
 def as_filter(where: Simplified, release: Release) -> JsonObject:
-    """Return a filter whose matches the server reads completely, in the order in which it has stored them."""
+    """Convert a filter, True or False to a filter that the server accepts, and does not stop reading early."""
     if where is False:
         return no_object()
     if where is True:
@@ -255,9 +268,11 @@ def as_filter(where: Simplified, release: Release) -> JsonObject:
 
 
 def all_have_prefix(server: LookUps, text: TextCondition, where: JsonObject) -> StageFlow[bool]:
-    """Return True if a pattern such as "logs/*" fits the whole text of each match of `where` that it finds by words.
+    """Return True if a Like pattern such as "logs/*" matches the whole text of each object that it finds by words.
 
-    The server sorts by whole texts, and ignores case. So if the first and the last text have a prefix, all have it:
+    Only the matches of `where` count. Two sorted queries check the lowest and the highest text: if both have the
+    prefix, all have it. The server sorts by whole texts, and ignores case.
+
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/basic_comparators.go#L72
     """
     if text.is_list or not _PREFIX.fullmatch("".join(text.values)):

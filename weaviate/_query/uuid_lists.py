@@ -49,12 +49,12 @@ def needs_parts(where: Any, error: BaseException) -> bool:
 
 
 def has_at_most(number: int, where: JsonObject) -> bool:
-    """Return True if the lists of uuids in a filter leave at most `number` objects that can match."""
+    """Return True if a filter can match at most `number` objects, because it lists their uuids."""
     return _matches_only_listed(where) and len(_uuids_in(where)) <= number
 
 
 def _halves(where: JsonObject) -> list[JsonObject]:
-    """Return a filter for the matches with the lower uuids, and one for the others."""
+    """Split a filter in two: one for the matches with the lower half of its uuids, and one for the others."""
     uuids = _uuids_in(where)
     middle = uuids[len(uuids) // 2]
     if _matches_only_listed(where):
@@ -72,7 +72,11 @@ def _halves(where: JsonObject) -> list[JsonObject]:
 
 
 def _uuids_in(where: Any) -> list[str]:
-    """Return the sorted uuids of all lists. The spellings of a uuid count as one, unless the parts need ranges."""
+    """Return the uuids that a filter lists, sorted.
+
+    If only listed objects can match, the spellings of a uuid count as one. Otherwise each is kept as written, because
+    `_halves` then splits the filter by a range over the written form.
+    """
     written = {uuid for clause in conditions(where) for uuid in _listed_uuids(clause)}
     if written and _matches_only_listed(where):
         return sorted(set(map(_digits, written)))

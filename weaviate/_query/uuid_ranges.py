@@ -12,7 +12,7 @@ _MOST_BATCHES = 100_000
 """The maximum number of batches assumed when a range is split. A higher estimate means unevenly spread uuids."""
 
 _SPARE_OBJECTS = 50
-"""The objects that the last page of a range has beyond the estimate, so that the range rarely needs another one."""
+"""The margin that is added to the estimated size of a range's last page, so that another page is rarely needed."""
 
 
 @dataclass(eq=False, slots=True)
@@ -29,7 +29,9 @@ class UuidRange:
     is_active: bool = False
 
     def page_size(self, batch_size: int) -> int:
-        """Return how many objects to ask a cursor for. It knows no end, so what it returns beyond `end` is wasted.
+        """Return the limit for the next cursor request in this range.
+
+        A cursor does not stop at `end`, so the limit of the last page is lowered to avoid reading objects for nothing.
 
         >>> UuidRange(0, 2**120, step=2**122).page_size(1000)
         300

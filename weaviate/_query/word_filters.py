@@ -1,4 +1,4 @@
-"""`WordFilter`, which rewrites a typed condition on a split text in terms that the server has: words and uuids."""
+"""`WordFilter`, which rewrites a comparison of whole texts as conditions that the server has: on words and uuids."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
@@ -25,7 +25,7 @@ class StopWords(TextCondition):
         return self._words_in(self.values)
 
     def is_decided_by_server(self, release: Release) -> bool:
-        """Return True if `with_words` finds only the matches, and False if the client must compare their words."""
+        """Return True if the server finds exactly the matches, and False if the client must check the candidates."""
         has_word_index = self.definition["tokenization"] == "word" and has_filterable_index(self.definition)
         return not self.words or (has_word_index and release >= FIRST_WITH_STOPWORDS_IN_LIKE)
 
@@ -48,7 +48,7 @@ def word_clauses(where: Any) -> list[JsonObject]:
 
 
 def only_stop_words(clause: JsonObject, owner: JsonObject, release: Release) -> StopWords | None:
-    """Return one of the `word_clauses` as `StopWords`, or None if the server compares a word of it.
+    """Return a condition as `StopWords` if its text has only stop words or punctuation, and otherwise None.
 
     `owner` is the class that has the property. If it is {}, the default tokenization and stop words are assumed.
     """
@@ -58,16 +58,19 @@ def only_stop_words(clause: JsonObject, owner: JsonObject, release: Release) -> 
 
 @dataclass(frozen=True)
 class WordFilter:
-    """A condition as a filter by words. The *candidates* are the objects that may have one of its texts.
+    """Rewrites a condition on whole texts as a filter by words.
 
-    No text of the condition has all words of one of the `excluded` texts. `doubted` finds the candidates that may
-    have another text all the same. If it is False, words decide the condition.
+    The *candidates* are the objects that have the words of a wanted text. Some may have another text: "Not Verified" is
+    a candidate for "Verified".
+
+    `excluded` has words that only other texts have, such as "not". An object with them is no candidate. `ambiguous` is
+    a filter for the candidates that may still have another text. It is True if any may, and False if none may.
     """
 
     text: TextCondition
     release: Release
     excluded: frozenset[str] = frozenset()
-    doubted: Simplified = True
+    ambiguous: Simplified = True
 
     @property
     def is_negative(self) -> bool:
@@ -76,17 +79,17 @@ class WordFilter:
 
     @cached_property
     def candidates(self) -> Simplified:
-        """The filter for the candidates."""
+        """The filter for the objects that have the words of a wanted text, and none of the `excluded` ones."""
         return joined("And", [self._with_words, self._lacking(self.excluded)])
 
     @property
     def undecided(self) -> Simplified:
-        """The filter for the objects whose texts the client must compare."""
-        return joined("And", [self.candidates, self.doubted])
+        """The filter for the ambiguous candidates, whose whole texts the client must compare."""
+        return joined("And", [self.candidates, self.ambiguous])
 
     @property
     def by_words(self) -> Simplified:
-        """The filter that is right for all objects that are not `undecided`."""
+        """The condition as a filter by words alone. It can be wrong only for the `undecided` objects."""
         text = self.text
         is_unchanged = self._is_as_given and not self.excluded
         if not self.is_negative:
@@ -95,32 +98,40 @@ class WordFilter:
             return text.clause
         return joined("Or", [self._without_words, text.with_words(self.excluded, self.release)])
 
-    def naming(self, uuids: Iterable[str], *, are_matches: bool) -> Simplified:
-        """Return the right filter, given the `undecided` objects that match, or those that don't."""
-        return self._naming_matches(uuids) if are_matches else self._naming_others(uuids)
+    def with_uuids(self, uuids: Iterable[str], *, are_matches: bool) -> Simplified:
+        """Return the exact filter for the condition, once the client has compared the `undecided` objects.
+
+        `uuids` are those that match if `are_matches` is True, and otherwise those that don't.
+        """
+        return self._including(uuids) if are_matches else self._excluding(uuids)
 
     def prefers_matches(self, matches: int, others: int) -> bool:
-        """Return True if the filter is cheaper with the uuids of this many matches than with those of the others."""
+        """Return True if listing the uuids of `matches` objects costs less than excluding those of `others` objects."""
         # Without Not, each uuid is a condition of its own, for which the server copies a list of all objects.
         may_negate = self.release >= FIRST_WITH_NOT or others <= FEW // 4
         return matches <= others or not may_negate
 
-    def _naming_matches(self, uuids: Iterable[str]) -> Simplified:
-        """Return a filter that no other `undecided` object can match later."""
+    def _including(self, uuids: Iterable[str]) -> Simplified:
+        """Return the exact filter, which matches an `undecided` object only if it has one of these uuids."""
         decided = self.by_words
         if not self.is_negative:
-            decided = joined("And", [decided, joined("Not", [self.doubted])])
+            decided = joined("And", [decided, joined("Not", [self.ambiguous])])
         return joined("Or", [decided, joined("And", [self.undecided, by_uuids(uuids)])])
 
-    def _naming_others(self, uuids: Iterable[str]) -> Simplified:
+    def _excluding(self, uuids: Iterable[str]) -> Simplified:
+        """Return the exact filter, which matches all `undecided` objects except those with these uuids."""
         wider = joined("Or", [self.by_words, self.undecided]) if self.is_negative else self.by_words
         named = by_uuids(uuids)
         if self.release >= FIRST_WITH_NOT:
             return joined("And", [wider, negation(named)])
         return joined("And", [wider, *(condition("_id", "NotEqual", valueText=uuid) for uuid in _values(named))])
 
-    def beside(self, others: Iterable[str], *, are_all: bool) -> WordFilter:
-        """Return the filter for candidates that also have the texts `others`, and no further ones if `are_all`."""
+    def given_other_texts(self, others: Iterable[str], *, are_all: bool) -> WordFilter:
+        """Return a narrower filter, given that some candidates have the unwanted texts `others`.
+
+        It excludes them by words that no wanted text has, where that is possible. `are_all` says that no candidate has
+        any further text.
+        """
         text, others = self.text, {*others}
         excluded: set[str] = set()
         if text.is_list or len(text.path) > 1:  # an object can have another text beside a wanted one
@@ -131,15 +142,18 @@ class WordFilter:
                 if further := self._further_words(other, wanted):
                     excluded.update(further)
                     others.remove(other)
-        doubted: Simplified = True
+        ambiguous: Simplified = True
         if are_all and not others:
-            doubted = False
+            ambiguous = False
         elif are_all and text.has_known_words and self.release >= FIRST_WITH_NOT and len(others) < FEW:
-            doubted = text.with_words(others, self.release)
-        return replace(self, excluded=self.excluded | excluded, doubted=doubted)
+            ambiguous = text.with_words(others, self.release)
+        return replace(self, excluded=self.excluded | excluded, ambiguous=ambiguous)
 
     def _further_words(self, other: str, wanted: list[set[str]]) -> list[str]:
-        """Return texts by whose words a filter finds `other` and none of the `wanted` texts. There may be none."""
+        """Return the words by which a filter can exclude the text `other`, and none of the `wanted` texts.
+
+        The result is `[other]` if only its words together set it apart, and [] if words can't.
+        """
         words = self.text.words_of(other, self.release)
         if not words or any(each.issuperset(words) for each in wanted):
             return []
@@ -148,12 +162,15 @@ class WordFilter:
 
     @property
     def _is_as_given(self) -> bool:
-        """True if the server finds the candidates by the values as they are."""
+        """True if the server can search for the values unchanged: each has a word, and the operator is no range."""
         return self.text.clause["operator"] not in RANGES and not self.text.wordless(self.release)
 
     @property
     def _has_not(self) -> bool:
-        """True if a negative condition is the Not of its positive form. Behind a cross-reference, NotEqual is not."""
+        """True if the operator Not can express the negative form of the condition.
+
+        Older servers lack Not. And behind a cross-reference, NotEqual does not mean Not Equal.
+        """
         return self.release >= FIRST_WITH_NOT and (len(self.text.path) == 1 or self.text.operator == "ContainsNone")
 
     @cached_property
@@ -172,7 +189,7 @@ class WordFilter:
         return self._lacking(self.text.values)
 
     def _lacking(self, texts: frozenset[str]) -> Simplified:
-        """Return a filter for the objects that lack a word of each of these texts."""
+        """Return a filter for the objects that lack at least one word of each of these texts."""
         if self._has_not:
             return _opposite(self.text.with_words(texts, self.release))
         # `NotEqual "a b"` finds only the texts that lack both words.

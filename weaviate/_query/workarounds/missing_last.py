@@ -62,10 +62,10 @@ class AscendingSort(Workaround):
 
     def applies(self, request: ClassRequest) -> bool:
         has_other_order = request.searches or request.boost_depth or "after" in request.arguments
-        return request.ascending_with_gaps is not None and not has_other_order and request.offset >= 0
+        return request.nullable_ascending_key is not None and not has_other_order and request.offset >= 0
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        name = request.ascending_with_gaps or ""
+        name = request.nullable_ascending_key or ""
         definition = yield from _definition_if_sorted_last(name, self.server)
         if definition is None:
             return (yield from rows_of(request))
@@ -102,12 +102,12 @@ class AscendingSearch(Workaround):
     triggers = frozenset({"sort"})
 
     def applies(self, request: ClassRequest) -> bool:
-        if not request.is_sorted_search or request.ascending_with_gaps is None or request.offset < 0:
+        if not request.is_sorted_search or request.nullable_ascending_key is None or request.offset < 0:
             return False
         return "groupBy" not in request.arguments  # the server then ignores the sort
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        name = request.ascending_with_gaps or ""
+        name = request.nullable_ascending_key or ""
         definition = yield from _definition_if_sorted_last(name, self.server)
         if definition is None:
             return (yield from rows_of(request))
