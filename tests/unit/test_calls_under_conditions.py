@@ -411,6 +411,8 @@ def test_each_public_call_has_a_row_and_each_condition_a_column():
     public = {f"{owner}.{name}" for owner, each in resources.items() for name in dir(type(each)) if name[0] != "_"}
     columns = {tuple(row) for row in CELLS.values()}
 
-    assert public - NOT_ABOUT_OBJECTS == {call.partition(":")[0] for call in CELLS}
+    assert public - NOT_ABOUT_OBJECTS == {call.partition(":")[0] for call in CELLS}, (
+        "add the call to TABLE in this file and to tests/unit/conditions/calls.py, or to NOT_ABOUT_OBJECTS"
+    )
     assert len(columns) == 1
     assert {each for column in columns.pop() for each in column.split("+")} == {*ARGUMENTS, *FAULTS}

@@ -39,9 +39,9 @@ def test_a_listed_survivor_is_in_a_function_of_its_subject(subject):
     assert listed - functions == set()
 
 
-def test_the_script_runs_each_subject_and_the_manual_lists_it():
-    (in_script,) = re.findall(r"\$\{\*:-(.*)\}", ROOT.joinpath("scripts/mutate").read_text("utf-8"))
-    _, section = ROOT.joinpath("docs/development/tests.md").read_text("utf-8").split("\n## Mutation tests\n")
-    in_manual = re.findall(r"^\| `(\w+)` \|", section.partition("\n## ")[0], re.M)
+def test_the_script_runs_each_subject_and_each_is_described():
+    (pattern,) = re.findall(r"sed -n 's/(.*)/\\1/p'", ROOT.joinpath("scripts/mutate").read_text("utf-8"))
+    table = ROOT.joinpath("tests/mutation/subjects.toml").read_text("utf-8")
+    in_script = re.findall(pattern.replace(r"\(", "(").replace(r"\)", ")"), table, re.M)
 
-    assert sorted(in_script.split()) == sorted(in_manual) == sorted(SUBJECTS)
+    assert in_script == [name for name, subject in SUBJECTS.items() if subject["about"]] == list(SUBJECTS)

@@ -34,7 +34,7 @@ def apply(client, item, accept=(), **options):
 
 
 def test_every_rule_for_copies_has_a_case():
-    assert sorted([*HARMS, "no-expiry"]) == words_to_accept("copy")
+    assert sorted([*HARMS, "no-expiry"]) == words_to_accept("copy"), "add the rule's word to HARMS in this file"
 
 
 @pytest.mark.parametrize("word", HARMS)

@@ -81,7 +81,9 @@ def test_the_word_that_a_refusal_names_lets_the_write_pass(model, tmp_path, case
 
 
 def test_every_rule_has_a_case():
-    assert [rule.run.__name__ for rule in RULES if rule not in [case.rule for case in CASES.values()]] == []
+    assert [rule.run.__name__ for rule in RULES if rule not in [case.rule for case in CASES.values()]] == [], (
+        "add a case for the rule to CASES in tests/unit/write/rule_cases.py"
+    )
 
 
 def test_every_kind_of_write_has_a_path():
