@@ -25,9 +25,21 @@ __all__ = ["filter", "numeric_decay", "property_value", "time_decay"]
 
 
 def filter(filter: Condition[Any] | AnyDict, *, weight: float | None = None) -> JsonObject:
-    """Favor the objects that match a filter: `boost.filter(Article.topic == "food")`.
+    """Favor the objects that match a filter.
 
-    The filter compares whole values. It can't match words, items of lists, lengths, uuids or references.
+    >>> from weaviate import boost
+    >>> condition = boost.filter(Article.section == "nature")
+    >>> client.query.get(Article).with_near_vector([1.0, 0.0]).with_boost(condition, weight=0.8).first().title
+    'Eels'
+
+    The filter compares whole values, with `==`, `!=` or a range. So "Tides" does not match "Spring tides" here, even
+    with the `Equal` of a dict.
+
+    It can't match words, items of lists, lengths, uuids or references. The client refuses most such filters. But one on
+    a list property matches nothing, and one on the number of cross-references makes the query fail.
+
+    The server compares dates as texts, so `==` can miss the same instant if it is written differently. Compare with `<`
+    or `>` in the time zone of the stored dates, or use `time_decay`.
     """
     if filter is None:  # pyright: ignore[reportUnnecessaryComparison]
         raise QueryTypeError("boost.filter needs a filter, None was given: leave out this condition")
@@ -44,10 +56,17 @@ def time_decay(
     decay: float | None = None,
     weight: float | None = None,
 ) -> JsonObject:
-    """Favor dates near `origin`, by default now: `boost.time_decay(Article.published_at, scale=timedelta(days=7))`.
+    """Favor dates near `origin`, by default now.
+
+    >>> from datetime import timedelta
+    >>> from weaviate import boost
+    >>> recent = boost.time_decay(Article.published_at, scale=timedelta(days=7))
+    >>> articles = client.query.get(Article).with_bm25("sea").with_boost(recent, weight=0.4).do()
 
     Dates within `offset` of the origin get the full boost. At `scale` beyond that, it has dropped to the fraction
     `decay`, by default 0.5. Both durations can also be texts such as "7d", with the units d, h, m, s and ms.
+
+    `origin` is a `date`, or a `datetime` with a time zone.
     """
     function = _given(property=property, scale=scale, origin=origin, offset=offset, curve=curve, decay=decay)
     return _given(timeDecay=function, weight=weight)
@@ -63,7 +82,12 @@ def numeric_decay(
     decay: float | None = None,
     weight: float | None = None,
 ) -> JsonObject:
-    """Favor numbers near `origin`: `boost.numeric_decay(Article.word_count, origin=800, scale=200)`.
+    """Favor numbers near `origin`.
+
+    >>> from weaviate import boost
+    >>> condition = boost.numeric_decay(Article.word_count, origin=2000, scale=200)
+    >>> client.query.get(Article).with_near_vector([1.0, 0.0]).with_boost(condition, weight=0.8).first().title
+    'Eels'
 
     Numbers within `offset` of the origin get the full boost. At `scale` beyond that, it has dropped to the fraction
     `decay`, by default 0.5.
@@ -78,7 +102,13 @@ def property_value(
     modifier: Modifier | None = None,
     weight: float | None = None,
 ) -> JsonObject:
-    """Favor high numbers: `boost.property_value(Article.likes)`. A `modifier` keeps the highest from dominating."""
+    """Favor high numbers. A `modifier` keeps the highest from dominating.
+
+    >>> from weaviate import boost
+    >>> condition = boost.property_value(Article.word_count, modifier="log1p")
+    >>> client.query.get(Article).with_near_vector([1.0, 0.0]).with_boost(condition, weight=0.8).first().title
+    'Eels'
+    """
     return _given(propertyValue=_given(property=property, modifier=modifier), weight=weight)
 
 

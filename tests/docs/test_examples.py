@@ -7,6 +7,7 @@ that uses Ray has a cluster. Pages that use Ray or the module `library` have a s
 their models.
 """
 
+import importlib
 import logging
 import os
 import re

@@ -99,6 +99,11 @@ def _conditions(filters: Iterable[Any]) -> list[Condition[Any]]:
 def all_of(conditions: Iterable[Condition[R] | AnyDict | None]) -> Condition[R] | None:
     """Combine typed filters and dicts with And, skipping None. If none is left, return None, which queries ignore.
 
+    >>> from weaviate.classes import all_of
+    >>> both = all_of([Article.word_count > 1000, None, Article.section == "nature"])
+    >>> client.query.get(Article).with_where(both).count()
+    1
+
     With a dict, a checker may need the list's type: `filters: list[Condition[Article] | dict[str, Any]] = [...]`.
     """
     given = _conditions(conditions)
@@ -107,6 +112,10 @@ def all_of(conditions: Iterable[Condition[R] | AnyDict | None]) -> Condition[R] 
 
 def any_of(conditions: Iterable[Condition[R] | AnyDict | None]) -> Condition[R]:
     """Combine typed filters and dicts with Or, skipping None. Raises `ValueError` if none is left: nothing matches.
+
+    >>> from weaviate.classes import any_of
+    >>> client.query.get(Article).with_where(any_of([Article.word_count > 1000, Article.slug == "tides"])).count()
+    2
 
     Several `==` on one text become one `contains_any`. With a dict, a checker may need the list's type: see `all_of`.
     """

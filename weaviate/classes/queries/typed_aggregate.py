@@ -57,12 +57,22 @@ class TypedAggregateQuery(
     def with_fields(self: SelfAggregate, *metrics: Metric[A, Any] | Sequence[Metric[A, Any]]) -> SelfAggregate:
         """Select metrics, such as `Article.word_count.agg.mean`, or lists of metrics. Each call adds more metrics.
 
+        >>> mean = Article.word_count.agg.mean
+        >>> [row] = client.query.aggregate(Article).with_fields(mean).do()
+        >>> row.count, row[mean]
+        (2, 1500.0)
+
         A list property has the same metrics as one of its items.
         """
         return self._add_fields([metric.node() for item in metrics for metric in metric_list(item, "with_fields")])
 
     def with_group_by_filter(self: SelfAggregate, properties: Sequence[str | Filterable[A]]) -> SelfAggregate:
-        """Return one row for each value of a property. `row[Article.published]` is the value."""
+        """Return one row for each value of a property.
+
+        >>> rows = client.query.aggregate(Article).with_group_by_filter([Article.tags]).do()
+        >>> [(row[Article.tags], row.count) for row in rows]
+        [('sea', 2), ('moon', 1)]
+        """
         super().with_group_by_filter(self._names(properties, "group by") or [])
         return self._add_fields(parse_selection("groupedBy{path value}"))
 
@@ -76,6 +86,9 @@ class TypedAggregateQuery(
         depth: int | None = None,
     ) -> SelfAggregate:
         """Aggregate all hits of a keyword search, in all text properties or only in `properties`.
+
+        >>> client.query.aggregate(Article).with_bm25("tides").do()[0].count
+        1
 
         `search_operator="And"` needs all words in one property, and "AndCross" in any of the properties.
         `minimum_match=2` needs two of the words, and works only with `depth`.
@@ -103,12 +116,18 @@ class TypedAggregateQuery(
     ) -> SelfAggregate:
         """Aggregate the results of a hybrid search, to get its total and facets.
 
+        >>> client.query.aggregate(Article).with_hybrid("tides", vector=[1.0, 0.0], depth=1000).do()[0].count
+        2
+
         With `depth`, the query aggregates exactly the objects that you get by paging through the same search. A vector
         search matches every object, so the total is `depth` unless a filter or `max_vector_distance` leaves fewer
         objects.
 
         `with_object_limit` aggregates that many of the best results. With neither, the server aggregates the best 100
         results of the keyword search together with the best 100 of the vector search.
+
+        Without a depth or an object limit, a search with `properties`, and on some servers one with a filter,
+        aggregates only its best 100 results. With `with_object_limit`, the query takes two requests.
         """
         names = self._names(properties, "hybrid")
         return super().with_hybrid(query, alpha, vector, names, fusion_type=fusion_type, **options)
@@ -149,11 +168,20 @@ class TypedAggregate(
     @overload
     def with_tenant(self: Self, tenant: str) -> TypedAggregate[A, VectorName, Ready, Checks_co]: ...
     def with_tenant(self, tenant: str) -> Any:
-        """Aggregate the objects of one tenant. Required for multi-tenant classes."""
+        """Aggregate the objects of one tenant. Required for multi-tenant classes.
+
+        >>> client.query.aggregate(Note).with_tenant("acme").do()[0].count
+        1
+        """
         return super().with_tenant(tenant)
 
     def do(self: TypedAggregate[A, Any, Ready]) -> list[Aggregated[A]]:
-        """Run the query and return the metrics. Raises `WeaviateGraphQLError` if the server reports errors."""
+        """Run the query and return the metrics. Raises `WeaviateGraphQLError` if the server reports errors.
+
+        >>> [row] = client.query.aggregate(Article).do()
+        >>> row.count
+        2
+        """
         return super().do()
 
 

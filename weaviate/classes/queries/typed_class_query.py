@@ -67,6 +67,10 @@ class TypedClassQuery(ClassQuery[Answer, VectorName], Generic[A, Answer, VectorN
     def with_where(self: SelfQuery, content: Condition[A] | Where | AnyDict | None) -> SelfQuery:
         """Return only objects that match a filter.
 
+        >>> query = client.query.get(Article).with_where(Article.word_count > 1000)
+        >>> [article.title for article in query.do()]
+        ['Eels']
+
         * `content`: `(Article.word_count > 1000) & Article.title.like("*sea*")`, or a dict as in v3. None leaves the
           query unchanged.
 
@@ -76,14 +80,24 @@ class TypedClassQuery(ClassQuery[Answer, VectorName], Generic[A, Answer, VectorN
         return super().with_where(content.content if isinstance(content, Condition) else content)
 
     def and_where(self: SelfQuery, content: Condition[A] | Where | AnyDict | None) -> SelfQuery:
-        """Add a filter that objects must match in addition to any earlier filters. None adds nothing."""
+        """Add a filter that objects must match in addition to any earlier filters. None adds nothing.
+
+        >>> query = client.query.get(Article).with_where(Article.word_count > 500)
+        >>> query.and_where(Article.section == "nature").count()
+        1
+        """
         check_own_properties(self._model, [content])
         return super().and_where(content.content if isinstance(content, Condition) else content)
 
     def with_near_object(
         self: SelfQuery, content: Neighbor, **options: Unpack[SearchOptions[VectorName, OtherValue]]
     ) -> SelfQuery:
-        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3."""
+        """Search for objects similar to a typed object, `Author.ref(uuid)`, a uuid, a beacon or a dict as in v3.
+
+        >>> query = client.query.get(Article).with_near_object(uuid)
+        >>> [article.title for article in query.do()]
+        ['Tides', 'Eels']
+        """
         return super().with_near_object(_near_object(content, self._class_name), **options)
 
     def check_tenant(self) -> None:

@@ -147,6 +147,10 @@ class TypedGetQuery(
     def with_additional(self: SelfGet, properties: Any) -> SelfGet:
         """Select additional values: `Article.additional.distance`, a list of such values, or any form that v3 accepts.
 
+        >>> query = client.query.get(Article).with_near_vector([1.0, 0.0]).with_additional(Article.additional.distance)
+        >>> [article.additional.distance for article in query.do()]
+        [0.0, 1.0]
+
         After `get(Article)` without properties, a v3 form such as "id" drops the properties that are selected by
         default. The query then selects only the additional values, as in v3.
         """
@@ -186,7 +190,14 @@ class TypedGetQuery(
     ) -> SelfGet:
         """Sort the objects. Each call adds more sort keys. To sort all results of a search, give it a `depth`.
 
+        >>> query = client.query.get(Article).with_sort(Article.word_count.desc())
+        >>> [article.title for article in query.do()]
+        ['Eels', 'Tides']
+
         * `content`: `Article.title.asc()`, `Article.title.desc()`, a dict as in v3, or a list of such orders.
+
+        If the first sort key is a number or date, the objects without a value come last. A missing text sorts as an
+        empty one.
         """
         items: Sequence[Any] = cast("Any", content) if isinstance(content, (list, tuple)) else [content]
         check_own_properties(self._model, items)
@@ -219,13 +230,23 @@ class TypedGetQuery(
         return super().with_hybrid(query, alpha, vector, self._names(properties, "hybrid"), fusion_type, **options)
 
     def with_consistency_level(self: SelfGet, consistency_level: ConsistencyLevel | LevelName | OtherText) -> SelfGet:  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
-        """Set how many replicas must answer: ONE, QUORUM or ALL."""
+        """Set how many replicas must answer: ONE, QUORUM or ALL.
+
+        >>> query = client.query.get(Article).with_consistency_level("QUORUM")
+
+        GraphQL rejects a level for a class without replicas.
+        """
         return super().with_consistency_level(consistency_level)
 
     def with_group_by(
         self: SelfGet, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int
     ) -> SelfGet:
         """Group the hits of a search by a property, and return the best hit of each group.
+
+        >>> query = client.query.get(Article).with_near_vector([1.0, 0.0])
+        >>> query = query.with_group_by([Article.section], groups=5, objects_per_group=1)
+        >>> [article.title for article in query.do()]
+        ['Tides', 'Eels']
 
         Each result has the selected properties of that hit, also with `into`. Select `Article.additional.group(...)` to
         read the other hits.
@@ -246,12 +267,19 @@ class TypedGetQuery(
     ) -> SelfGet:
         """Send the objects to the class's generative module. The answers are in `row.additional.generate`.
 
+        >>> query = client.query.get(Passage).with_bm25("tides").with_limit(1).with_generate("In French: {text}")
+        >>> query.do()[0].additional.generate.single  # this model returns its prompt
+        'In French: The moon moves the tides.'
+
         `provider`, `model` and `options`, such as `{"temperature": 0.2}` or `{"images": [...]}`, replace the settings
         of the class. With `metadata=True`, the answer's `metadata` has what the provider reports, such as its counts of
         tokens. With `debug=True`, its `prompt` is the full prompt.
 
         Without `grouped_properties`, a grouped task reads the properties that the typed class declares. It reads other
         stored properties only if the query has `with_all_properties`.
+
+        Without `provider`, each query with `metadata=True` takes another request, which reads the provider from the
+        class definition.
         """
         names = self._names(grouped_properties, "generate")
         settings: JsonObject = {"provider": provider, "model": model, "options": options}
@@ -286,7 +314,15 @@ class TypedGetQuery(
         return self.with_generate(**self._default_task)
 
     def with_rerank(self: SelfGet, property: str | Filterable[A], query: str | None = None) -> SelfGet:
-        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`.
+
+        >>> query = client.query.get(Passage).with_near_text("ocean").with_limit(10).with_rerank(Passage.text, "eels")
+        >>> query.do()[0].text
+        'Eels cross the ocean.'
+
+        The property must be a text. After `with_near_text`, `with_bm25` or `with_hybrid`, `query` defaults to the text
+        of the search. Set a limit, because providers charge for each result.
+        """
         check_own_properties(self._model, [property])
         name = property if isinstance(property, str) else own_name(property, "rerank")
         declared = self._model._properties.get(name)
@@ -464,11 +500,21 @@ class TypedGet(
     @overload
     def with_tenant(self: Self, tenant: str) -> TypedGet[A, VectorName, Row, OtherText, Ready, Checks_co]: ...
     def with_tenant(self, tenant: str) -> Any:
-        """Query the objects of one tenant. Required for multi-tenant classes."""
+        """Query the objects of one tenant. Required for multi-tenant classes.
+
+        >>> [note.text for note in client.query.get(Note).with_tenant("acme").do()]
+        ['Buy tea']
+        """
         return super().with_tenant(tenant)
 
     def into(self, result_class: type[T]) -> TypedGet[A, VectorName, T, OtherText, Tenancy_co, Checks_co]:
         """Return a copy of the query that selects the fields of your own class.
+
+        >>> from typing import TypedDict
+        >>> class Hit(TypedDict):
+        ...     title: str
+        >>> client.query.get(Article).with_bm25("tides").into(Hit).do()
+        [{'title': 'Tides'}]
 
         The class is a pydantic model, a dataclass, an attrs class, a `NamedTuple` or a `TypedDict`. `do` then returns
         objects of that class, and raises `ResultValueError` if a value is missing or does not fit its annotation.
@@ -487,6 +533,9 @@ class TypedGet(
     def do(self: TypedGet[Any, Any, Row, Any, Ready]) -> list[Row]:
         """Run the query and return the objects. Raises `WeaviateGraphQLError` if the server reports errors.
 
+        >>> sorted(article.title for article in client.query.get(Article).do())
+        ['Eels', 'Tides']
+
         Without a limit or a search, the result has all matches. From 10,000 matches on, or above 100 if the
         query generates or reranks, it raises `QueryValueError`: use `with_limit`, or `data_object.iterate`.
         """
@@ -495,10 +544,17 @@ class TypedGet(
     def first(self: TypedGet[Any, Any, Row, Any, Ready]) -> Row | None:
         """Run the query and return its first result, or None. Without a sort or search, that is any match.
 
+        >>> client.query.get(Article).with_sort(Article.word_count.desc()).first().title
+        'Eels'
+
         A query that reranks or generates needs `with_limit`, and raises `QueryValueError` without it.
 
         The query keeps its offset and limit. With several shards, the result is any of the rows that tie for first
         place.
+
+        If a search has no limit, `first` can read as many objects as `do`. `with_limit(1)` reads less, but can change
+        the first result, as with a sort or compressed vectors. With a `distance` or `certainty` and an approximate
+        index, the result can differ from `do()[0]`.
         """
         snapshot = self._snapshot("first")
         with snapshot._sending:
@@ -508,6 +564,9 @@ class TypedGet(
 
     def count(self: TypedGet[Any, Any, Any, Any, Ready]) -> int:
         """Return the number of matches on all pages. The limit, offset, cursor and consistency level don't apply.
+
+        >>> client.query.get(Article).with_where(Article.word_count > 1000).count()
+        1
 
         The total of a search is at most its `depth`. Raises `QueryValueError` for a vector or hybrid search without a
         depth, and for autocut, groups and MMR.
@@ -529,7 +588,12 @@ class TypedGet(
     ) -> Page[A, Row]:
         """Run the query, and return its `hits` together with the `total` and the metrics of all its pages.
 
-        * `metrics`: facets such as `top_tags = Article.tags.agg.top_occurrences(10)`, to read as `page[top_tags]`.
+        >>> top_tags = Article.tags.agg.top_occurrences(10)
+        >>> page = client.query.get(Article).with_limit(1).page(top_tags)
+        >>> len(page.hits), page.total, dict(page[top_tags])
+        (1, 2, {'sea': 2, 'moon': 1})
+
+        * `metrics`: the facets, or any other metrics of an aggregate.
 
         The limit, offset and cursor choose only the hits. A vector or hybrid search matches every object, so it needs a
         `depth` or a distance. It is embedded and ranked once, and the total is at most its depth, or 10,000.

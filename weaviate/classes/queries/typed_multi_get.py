@@ -97,5 +97,10 @@ class TypedMultiGet(TypedMultiGetQuery[Answer], GraphQL[Answer]):
     _kind = TypedGet
 
     def do(self) -> Answer:
-        """Run the queries and return their objects. Raises `WeaviateGraphQLError` if the server reports errors."""
+        """Run the queries and return their objects. Raises `WeaviateGraphQLError` if the server reports errors.
+
+        >>> articles, authors = client.query.multi_get((client.query.get(Article), client.query.get(Author))).do()
+        >>> len(articles), len(authors)
+        (2, 1)
+        """
         return super().do()
