@@ -50,8 +50,8 @@ class Embed:
     **The declaration in** `embed=`
 
     * The texts must be top-level `text` properties, which are called the sources of the vector.
-    * A single `Embed` stands for the unnamed vector, or for the only named one. For several vectors, write `{Book:
-      {"plot": Embed(...), "": Embed(...)}}`, where `""` is the unnamed one.
+    * A single `Embed` stands for the unnamed vector, or for the only named one. For several vectors, write
+      `{Book: {"plot": Embed(...), "": Embed(...)}}`, where `""` is the unnamed one.
     * A declaration also applies to the classes that `with_class_name` makes of its class, and through aliases. If the
       dict key is the typed class, that also holds where a call names such a class by a string.
     * Declare the name that your calls use, because any other alias costs lookups in each call. If another program moves

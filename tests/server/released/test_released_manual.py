@@ -26,7 +26,8 @@ def uses_a_server(page):
     return any(ADDRESS.search(line) for _, code in blocks(page) for line in code)
 
 
-GUIDES = [page for page in sorted(ROOT.glob("docs/guides/*.md")) if uses_a_server(page)]
+BACKUPS_AND_EXPORTS = ROOT / "docs" / "operations" / "backups.md"
+GUIDES = [page for page in [*sorted(ROOT.glob("docs/guides/*.md")), BACKUPS_AND_EXPORTS] if uses_a_server(page)]
 
 
 @pytest.fixture(scope="module")
@@ -37,7 +38,9 @@ def models_url():
 
 @pytest.fixture
 def url(released, models_url):
-    return released(**guide_models.server_settings(models_url))
+    settings = guide_models.server_settings(models_url)
+    settings["ENABLE_MODULES"] += ",backup-filesystem"
+    return released(**settings)
 
 
 def test_the_readme_prints_what_it_shows(url, tmp_path):
