@@ -27,7 +27,7 @@ FIRST_GUIDE_THAT_DELETES = GUIDES / "updates.md"
 SCHEMA_CHANGES = ROOT / "docs" / "operations" / "schema-changes.md"
 FIND_EARLIER_ARTICLES = {"schema", "objects", "queries", "search", "import", "async", "vectors", "updates"}
 """The guides that may print more than they show, because they find the articles of earlier pages."""
-FIRST_GUIDES = [GUIDES / f"{name}.md" for name in ("objects", "queries", "import")]
+FIRST_GUIDES = [GUIDES / f"{name}.md" for name in ("schema", "objects", "queries", "search", "import")]
 
 MODEL_OF_THE_CHEAT_SHEET = """\
 from weaviate.local import HashingVectorizer
