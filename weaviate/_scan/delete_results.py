@@ -139,7 +139,7 @@ def with_unlisted(answer: JsonObject, preview: JsonObject) -> JsonObject:
 
 
 def with_vanished(answer: JsonObject, preview: JsonObject) -> JsonObject:
-    """Return the response with the objects that a failed message has already deleted, counted as successful.
+    """Return the response of a delete, with the objects that an earlier, failed request has deleted counted too.
 
     These objects matched in the dry run `preview`, but no longer matched in the REST request that returned `answer`.
     """

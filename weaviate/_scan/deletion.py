@@ -84,11 +84,11 @@ class Deletion:
     tenant: str | None
     consistency_level: str | None
     text_check: TextCheck | None = None
-    """Given if the deletion must be refused when words and whole texts select different objects."""
+    """The check that refuses the deletion if words and whole texts select different objects, or None for no check."""
     checked: Sequence[str] | None = None
     """The uuids of all matches, if a workaround has listed them."""
     may_list: bool = False
-    """True until the first round has ended, while the deletion can still start again and list its matches."""
+    """True during the first request, when the deletion can still start over and delete by a list of uuids."""
     class_reads: ClassReads = field(default_factory=ClassReads)
 
     def run(self, *, dry_run: bool, repeat: bool | None, exact: bool | None) -> Flow[JsonObject]:
@@ -119,7 +119,7 @@ class Deletion:
         return (yield from self.class_reads.share(self.connection.apis, flow))
 
     def _read_ahead(self) -> Flow[None]:
-        """Read the class beside the server's limit, which a message needs too."""
+        """Fetch the class definition and the server's limit concurrently. A delete over the message API needs both."""
         from weaviate._scan.dry_runs import class_on_node, deletion_limit
 
         if self._may_avoid_leader:
@@ -182,7 +182,10 @@ class Deletion:
         return self._with_original_filter(with_unlisted(answer, preview), checked)
 
     def _delete_checked(self, right: Deletion, uuids: Sequence[str]) -> Flow[JsonObject]:
-        """Delete the matches whose texts were compared, and no object that has got the same words since."""
+        """Delete only those matches of `right` whose `uuids` a workaround has checked.
+
+        The filter alone could also reach an object that has got matching words since that check.
+        """
         from weaviate._query.conditions import by_uuids, combined
         from weaviate.gql.where import rest_where
 
@@ -197,14 +200,15 @@ class Deletion:
 
     @property
     def _continued(self) -> Deletion:
-        """The deletion for the rounds after the first, which compare only the texts that they are about to delete."""
+        """This deletion for the requests after the first, which check only the texts that they are about to delete."""
         text_check = self.text_check and self.text_check._replace(is_continued=True)
         return replace(self, text_check=text_check, may_list=False)
 
     def _delete_odd_uuids(self, right: Deletion, answer: JsonObject, listed: list[str]) -> Flow[JsonObject]:
-        """Delete the `listed` objects that still match `right`, and that no filter by uuids finds.
+        """Delete, one by one, the `listed` objects whose uuids are indexed in a spelling that no filter finds.
 
-        Another program has written their uuids in mixed case or in braces. Return `answer` with these objects added.
+        Another program has written these uuids in mixed case or in braces. Only objects that still match the filter of
+        `right` are deleted. Return `answer` with these objects added.
         """
         from weaviate._objects.objects import delete_object
         from weaviate._query.conditions import by_uuids, combined, conditions, every_object, has_doubtful_index
@@ -226,14 +230,14 @@ class Deletion:
         return with_deleted(answer, len(odd), shown)
 
     def _list(self, where: JsonObject) -> Flow[set[str]]:
-        """Return the uuids that a dry run with another filter lists."""
+        """Return the uuids of the objects that match `where`, as a dry run lists them."""
         from weaviate.gql.where import rest_where
 
         preview = yield from replace(self, where=rest_where(where), output="verbose")._dry_run()
         return {item["id"] for item in objects_of(preview) if item.get("id")}
 
     def _class_with_replicas(self) -> Flow[JsonObject | None]:
-        """Return the class if its replicas must confirm the matches, or else None.
+        """Return the class definition if the client must check the matches against stale replicas, or else None.
 
         The server deletes an object everywhere if it matches on any replica that is asked, even by an outdated value:
         https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/replica/finder.go#L203-L218
@@ -256,9 +260,10 @@ class Deletion:
         return definition if replication_factor(definition or {}) > 1 else None
 
     def _targets_to_list(self, *, repeat: bool | None, exact: bool | None) -> Flow[WriteTargets | None]:
-        """Return a reader for the matches, or None if the server may select them itself.
+        """Return a reader that lists the objects to delete, or None if the filter can be sent to the server.
 
-        It may not if whole texts must be compared, or if the class has replicas, because any of them may be stale.
+        The client lists the objects if whole texts must be compared, or if the class has replicas, because any of them
+        may be stale.
         """
         from weaviate._scan.object_reader import WriteTargets
 
@@ -499,9 +504,10 @@ class Deletion:
         return preview
 
     def _frame_for_message(self, definition: JsonObject | None) -> Flow[tuple[Fallback, JsonObject | None]]:
-        """Return a `Fallback`, and the parts of a REST response that the reply to a message lacks.
+        """Return a `Fallback`, and the fields of a REST response that the message API omits, such as the limit.
 
-        They are None if the REST API might answer differently, for example with an error for the filter.
+        The fields are None if the caller must use the REST API, which might answer differently, for example with an
+        error for the filter.
         """
         from weaviate._scan.dry_runs import deletion_limit, fits_class
 
@@ -550,7 +556,7 @@ class Deletion:
         return self._with_original_filter(with_unlisted(answer, preview), listed)
 
     def _send_whole(self) -> Flow[JsonObject]:
-        """Send the deletion without rewriting its filter.
+        """Send the deletion as one request, without rewriting its filter.
 
         The message API comes first, because it uses the server's clock and needs no leader. If it can't stand in for
         the REST API, that API checks the filter with a dry run, or deletes the objects itself if no clock matters.
@@ -657,11 +663,11 @@ class Deletion:
 
 
 def _may_be_cut_off() -> Flow[bool]:
-    """Return True unless the node says that it is ready.
+    """Return True if the node may have lost contact with its cluster, because it does not report that it is ready.
 
-    A node that is cut off from its cluster has no leader, and is not ready. It takes its own replica for a quorum
-    (see docs/reference/server-bugs.md), so a message would delete objects by their stale values. The REST API is
-    safe, because it fails without a leader.
+    Such a node has no leader. It takes its own replica for a quorum (see docs/reference/server-bugs.md), so a delete
+    over the message API would select objects by their stale values. The REST API is safe, because it fails without a
+    leader.
 
     A node also seems cut off for a few seconds during an election, and behind a proxy that hides its `ready` path.
     """

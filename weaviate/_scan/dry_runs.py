@@ -35,7 +35,7 @@ def may_avoid_leader(connection: BaseConnection) -> bool:
 
 
 def class_on_node(name: str) -> Flow[JsonObject | None]:
-    """Return the definition that the node has of a class, or None if it lacks the class or refuses the request."""
+    """Return the definition of a class without asking the leader, or None if the node lacks it or refuses."""
     with suppress(UnexpectedStatusCodeException):
         return (yield from find_class(name, from_leader=False))
     return None

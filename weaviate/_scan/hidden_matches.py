@@ -25,7 +25,7 @@ _LOG = logging.getLogger("weaviate")
 
 
 class HiddenMatches:
-    """The matches of one write that queries don't return. `where` is the user's filter.
+    """Finds the expired objects that match the filter `where` of one delete or update. Queries don't return them.
 
     `definition` is the class that an update has just read, or None if it may not read it. A delete needs none.
     """
@@ -47,18 +47,19 @@ class HiddenMatches:
         is_doubtful = any(map(has_doubtful_index, conditions(where)))
         self._is_unchecked = is_doubtful and not (deletes or connection.apis.is_local_mode)
         self.would_return = not deletes and expiry_filter(definition or {}) == "_lastUpdateTimeUnix"
-        """True if the write would bring the expired matches back."""
+        """True if the write would renew the expired matches, because they expire by their update time."""
         self.may_return = not deletes and definition is None
-        """True if it is unknown whether the write would bring them back."""
+        """True if the class can't be read, so that it is unknown whether the write would renew the expired matches."""
         self._last_found: set[str] = set()
         self._left_out: dict[str, int] = {}  # by the filter of a page, because a page may be read again
 
     def rows(
         self, where: JsonObject | None, shown: Collection[str], paths: Sequence[list[str]]
     ) -> Flow[dict[str, JsonObject]]:
-        """Return the matches besides those `shown` that the write may change, by uuid. Warn if they can't be listed.
+        """Return the expired matches that the write may change, by uuid. Warn if they can't be listed.
 
-        Each row has the form of a query's, with the values at the `paths` of a filter.
+        `shown` has the uuids that a query has returned. Each row has the form of a query's row, with the values at the
+        `paths` of a filter.
         """
         if self.would_return:
             self._left_out[str(where)] = yield from self._count_besides(where, shown)
@@ -89,7 +90,7 @@ class HiddenMatches:
             )
 
     def among(self, where: JsonObject, uuids: Collection[str]) -> Flow[set[str]]:
-        """Return the `uuids` that the last call of `rows` has found, and that match another filter too."""
+        """Return those of the `uuids` that are expired matches by the last call of `rows`, and also match `where`."""
         hidden = self._last_found.intersection(uuids)
         return hidden and hidden & (yield from self._stored_matches(where))
 

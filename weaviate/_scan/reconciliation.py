@@ -59,8 +59,8 @@ class Reconciliation:
     they all respond, because a load balancer may pick any of them. Otherwise a majority is compared, and the comparison
     is repeated when a node comes back. Threads may share an instance.
 
-    `purpose` says what a missing permission causes. A "read" warns. A "list" of a write's matches warns too, except
-    for `read_nodes`, because its caller confirms that list. For an "update", that warning is an error.
+    `purpose` decides what happens if the API key lacks a permission that the comparison needs: "read" and "list" warn,
+    and "update" raises. Without `read_nodes`, only "read" warns, because the other callers list their matches twice.
     """
 
     def __init__(
@@ -101,16 +101,16 @@ class Reconciliation:
                 self._incomplete = None
 
     def confirmed(self, find: Callable[[str], Flow[_Rows]], limit: int) -> Flow[_Rows]:
-        """Return the rows of the query `find(level)` whose newest versions match. Call it within `read`.
+        """Repeat the query `find(level)`, and return only the rows whose newest versions match. Call it within `read`.
 
-        No comparison rules out a stale replica: it may have been left out, or get an old write late. A query at QUORUM
-        repairs the replica that answers it, but still returns the outdated match, and calls it consistent:
+        A replica can be stale even after the comparison: it may have been left out, or get an old write late. A query
+        at QUORUM repairs the replica that answers it, but still returns the outdated match, and calls it consistent:
         https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/replica/finder_stream.go
 
-        So each replica returns that match only once, and less than a quorum can lack an acknowledged write. A row that
-        comes back as often as a quorum has replicas is therefore the newest, whichever nodes answer.
+        So each stale replica returns that match only once, and the stale replicas are fewer than a quorum. With a
+        quorum of two, a row that is returned twice is therefore the newest, whichever nodes answer.
 
-        A page of `limit` rows is returned unconfirmed, because each query may cut off other matches.
+        A full page of `limit` rows is returned unconfirmed, because each query may cut off other matches.
         """
         quorum = self.factor // 2 + 1
         rows: _Rows | None = None
@@ -190,13 +190,13 @@ class Reconciliation:
         return [] if before.is_complete else [_Compared(definition, before.loaded)]
 
     def _repair_reachable(self, definition: JsonObject, where: JsonObject | None) -> Flow[None]:
-        """Repair every replica that could answer a query now, without the list of nodes.
+        """Repair every replica that could answer a query now. This is for an API key that may not list the nodes.
 
-        ALL asks the nodes that are members of the cluster, even if one has left:
+        The repair runs at the level ALL, which asks the nodes that are members of the cluster, even if one has left:
         https://github.com/weaviate/weaviate/blob/v1.41.3/cluster/router/types/replicaset.go#L136-L139
 
-        It fails while a member has crashed or is starting. A quorum is enough then, unless the starting node is the
-        one that answers this client.
+        That level fails while a member has crashed or is starting. A quorum is enough then, unless the starting node is
+        the one that answers this client.
         """
         name, tenant = definition["class"], self._tenant_of(definition)
         try:
@@ -247,8 +247,9 @@ def refused_write(reason: str) -> WriteRefusedError:
 
 
 def hides_replicas(connection: BaseConnection, name: str, tenant: str | None) -> Flow[bool]:
-    """Return True if a class that the key may not read has replicas. Only then do its rows have `isConsistent`.
+    """Return True if a class has replicas, for an API key that may not read the class definition.
 
+    A query shows that, because only the rows of a class with replicas have a value for `isConsistent`:
     https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/traverser/explorer.go#L702-L704
     """
     for is_last in (False, True):  # the node may become ready just after the first query
@@ -294,7 +295,7 @@ def _dry_run_in_parts(send: replicas.DryRun, where: JsonObject) -> Flow[JsonObje
 def _dry_run_without_leader(
     connection: BaseConnection, name: str, tenant: str | None, level: str, where: JsonObject
 ) -> Flow[JsonObject]:
-    """Find the matches of a filter with a dry run over the message API, or else as `_dry_run` does."""
+    """Find the matches of a filter with a dry run over the message API. Fall back to the REST API."""
     fallback, reply = yield from try_dry_run(connection, deletion_message(name, tenant, level, where))
     if reply is not None:
         return _results_of(reply)
@@ -384,10 +385,11 @@ def consistent_uuids(
 def consistent_in_page(
     queries: QueryApi, name: str, tenant: str | None, page: Sequence[str], after: str
 ) -> Flow[set[str]]:
-    """Return the uuids on which all replicas agree, in the page that follows the uuid `after`. "" is the start.
+    """Return the uuids of `page` on which all replicas agree. The page follows the uuid `after`, or "" at the start.
 
-    If a read-only shard refuses a repair, the server reports only one of its stale objects, and another query may
-    report another one. So only a result with the whole page proves anything, and no answer overrules a False.
+    The whole page is compared in one query, and an object that any answer calls inconsistent is left out. If a
+    read-only shard refuses a repair, the server reports only one of its stale objects, and another query may report
+    another one.
     """
     try:
         found = yield from queries.consistency_of(name, tenant, page, "ALL")

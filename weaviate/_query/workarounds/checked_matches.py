@@ -1,4 +1,4 @@
-"""The check of a write's matches against their stored values, and the workaround for line breaks that uses it."""
+"""Checks the matches of a write against their stored values. Also has the workaround for line breaks in Like."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -20,10 +20,11 @@ from weaviate.types import JsonObject, is_text
 def without_wrong_matches(
     server: LookUps, request: ClassRequest, checked: Sequence[TextCondition], fault: Fault
 ) -> StageFlow[ClassRequest]:
-    """Return a write that reaches only the matches whose stored values satisfy its filter.
+    """Return a delete or update that is restricted to the matches whose stored values really satisfy its filter.
 
-    The client decides the `checked` conditions, and the server all others. If one query can't list the matches, the
-    write is provisional, so each part is checked. If a lookup fails, the write stays as it is. That is logged.
+    The client evaluates the `checked` conditions, and the server all others. If one query can't list the matches, the
+    write is marked as provisional, so that the caller sends it in parts, each of which is checked. If a lookup fails,
+    the write stays as it is. That is logged.
     """
     if not checked:
         return request
@@ -49,7 +50,7 @@ def without_wrong_matches(
 def _matches(
     server: LookUps, request: ClassRequest, exact: ExactFilter
 ) -> StageFlow[tuple[list[str], list[str], bool]]:
-    """Return the uuids of the right and of the wrong matches, and True if no other match is left."""
+    """Read the matches of a write. Return (uuids that satisfy `exact`, uuids that don't, True if all were read)."""
     limit = len(request.among) if request.among else MOST_RESULTS
     order = [sort_key("_id")]  # `LookUps.all_rows` explains the sort
     rows, is_complete = yield from rows_with_texts(server, exact.selection, request.where, limit, sort=order)
@@ -62,7 +63,7 @@ def _matches(
 
 
 class _WholePattern(TextCondition):
-    """Like on a text with the tokenization "field", with wildcards that match a line break too."""
+    """A Like condition on a text with the tokenization "field", evaluated so that wildcards match line breaks too."""
 
     def matches(self, row: JsonObject) -> bool:
         analyzer = Analyzer.of(self.definition)

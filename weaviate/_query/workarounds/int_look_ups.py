@@ -37,7 +37,7 @@ class Values(Enum):
 
 @dataclass
 class _LookUpResults:
-    """The results of the last minute's lookups in one class and tenant."""
+    """What the lookups of the last minute have shown about the int properties of one class and tenant."""
 
     values: dict[str, Values]
     may_filter: bool = True
@@ -78,7 +78,10 @@ class IntLookUps:
         return self._results.may_filter
 
     def by_ranges(self, fields: list[SelectedField]) -> StageFlow[None]:
-        """Add the fields' properties to `known`. Raise `FilterForbiddenError` if the key may not use filters."""
+        """Look up by range filters whether the fields have values beyond 32 bits, and record that in `known`.
+
+        Raises `FilterForbiddenError` if the API key may not use filters.
+        """
         if not (names := self._to_look_up(fields, has_any_index)):
             return
         try:
@@ -90,7 +93,10 @@ class IntLookUps:
             self.known[name] = _values_by_ranges(above=next(replies), below=next(replies), others=next(replies))
 
     def by_extremes(self, fields: list[SelectedField]) -> StageFlow[None]:
-        """Add the fields' properties to `known` without a filter. That is slower: the server reads all values."""
+        """Look up by minimum and maximum whether the fields have values beyond 32 bits, and record that in `known`.
+
+        This needs no filter. It is slower than `by_ranges`, because the server reads all values.
+        """
         if self.may_filter:  # a lookup that has failed with a filter may work without
             self.known = {name: kind for name, kind in self.known.copy().items() if kind is not Values.UNKNOWN}
             self._results.values = self.known
@@ -149,7 +155,7 @@ def count_of(aggregate: JsonObject, name: str) -> int:
 
 
 def _reply_at(answer: JsonObject, root: str, key: str) -> Reply:
-    """Return one part of an answer. An error without a path concerns all parts."""
+    """Return the rows or the errors of one aliased part of an answer. An error without a path counts for all parts."""
     rows = section(answer.get("data"), root).get(key)
     if rows is not None:
         return Reply(rows, [])
@@ -171,12 +177,12 @@ def _recent_results(query: StagedQuery, class_name: str, tenant: str | None) -> 
 
 
 def large_ranges(name: str) -> list[JsonObject]:
-    """Return the filters for values above 32 bits, and for values below."""
+    """Return two filters on an int property: for values above the 32-bit range, and for values below it."""
     return [condition(name, "GreaterThan", valueInt=LARGEST), condition(name, "LessThan", valueInt=SMALLEST)]
 
 
 def _ranges(name: str) -> list[JsonObject]:
-    """Return the filters for values above 32 bits, for values below, and for all that are not below.
+    """Return three filters on an int property: above the 32-bit range, below it, and not below it.
 
     They are separate, because the server stops reading a single range at the limit, but reads all matches of an Or.
     """
@@ -184,7 +190,7 @@ def _ranges(name: str) -> list[JsonObject]:
 
 
 def _values_by_ranges(above: Reply, below: Reply, others: Reply) -> Values:
-    """Interpret the replies to the three `_ranges` of a property."""
+    """Return the kind of values that an int property has, from the replies to its three `_ranges` filters."""
     if above.has_match or below.has_match:
         return Values.SOME_LARGE
     if takes_no_int(str(above.errors)):  # the property has got another type, which hides nothing
@@ -195,7 +201,7 @@ def _values_by_ranges(above: Reply, below: Reply, others: Reply) -> Values:
 
 
 def _values_by_extremes(name: str, reply: Reply) -> Values:
-    """Interpret the aggregate of all values of a property."""
+    """Return the kind of values that an int property has, from an aggregate with their count, minimum and maximum."""
     if reply.errors:
         return Values.UNKNOWN
     metrics = section(reply.aggregate(), name)

@@ -68,7 +68,7 @@ def check_keyword_search(search: JsonObject) -> None:
 
 
 def _unknown_parts(search: JsonObject) -> list[str]:
-    """Return the keys of a keyword search that `_keyword_filter` does not read, and an operator that it lacks."""
+    """Return the options of a keyword search that a filter can't express, such as those of a newer server."""
     operator = without_nulls(section(search, "searchOperator"))
     unknown = [f"bm25.{key}" for key in without_nulls(search) if key not in {"properties", "query", "searchOperator"}]
     unknown += [f"bm25.searchOperator.{key}" for key in operator if key not in {"minimumOrTokensMatch", "operator"}]
@@ -165,7 +165,10 @@ def _tokens(text: str, item: JsonObject, definition: JsonObject) -> Flow[Any]:
 
 
 def _is_plain(text: str, item: JsonObject, definition: JsonObject) -> bool:
-    """Return True if no table of Unicode and no setting of an analyzer decides the tokens. That saves a request."""
+    """Return True if the client can tokenize a text exactly as the server does, which saves a request.
+
+    That holds for printable ASCII, a tokenizer that the client has, and no custom analyzer or stopword presets.
+    """
     has_settings = item.get("textAnalyzer") or section(definition, "invertedIndexConfig").get("stopwordPresets")
     return text.isascii() and text.isprintable() and item["tokenization"] in TOKENIZERS and not has_settings
 
