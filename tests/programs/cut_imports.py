@@ -6,7 +6,7 @@ Each class is searched after the second run, after `schema.repair_index`, and af
 sends --workers requests at once, and makes no repair with --without-repairs.
 
 A server cuts off as many inserts as it has workers, so --cores lets it behave like a larger machine. With fewer
-connections, more nodes of an hnsw graph have upper layers, and so more cuts begin an island. The exit status is 1 if
+connections, more nodes of an hnsw graph have upper layers, and so more cuts isolate a node. The exit status is 1 if
 `repair_index` or the cleanup has made a loss larger.
 """
 
@@ -55,7 +55,7 @@ class Trial:
         return [self.random.random() - 0.5 for _ in range(DIMENSIONS)]
 
     def count_loss(self):
-        """Search for all objects from three places. A search that starts on an island misses nearly all of them."""
+        """Search for all objects from three places. A search in an isolated component misses nearly all."""
         query = self.client.query.get(self.name, ["number"]).with_limit(2 * OBJECTS)
         found = max(len(rows(query.copy().with_near_vector(self.vector()))) for _ in range(3))
         self.losses.append(OBJECTS - found)

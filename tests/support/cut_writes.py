@@ -107,8 +107,9 @@ class DamagedIndex(DisguisedLocalMode):
     * `gaps`: no search finds these uuids. `unlinked`: only a search with a filter does.
     * `hidden`: without a filter, only a search by its own vector finds each of these uuids.
     * `unlisted`: no filter finds these uuids, as after a crash of the server.
-    * `island`: the uuids that a search finds if it starts near one of them, or near one of `shore`. The first is the
-      node that has begun the island. While it is there, an object of either kind that gets a new vector joins it.
+    * `isolated`: the uuids that a search finds if it starts near one of them, or near one of `near_isolated`. The first
+      is the node that has begun this isolated component. While it is there, an object of either kind that gets a new
+      vector joins it.
     * `queue`: a function that returns the number of queued vectors. Each request for the shards calls it.
     * `fault`: a function that may return a response in place of the server's, or raise.
     * `reindexed`: the uuid of each stored object that a batch has given another vector.
@@ -116,7 +117,7 @@ class DamagedIndex(DisguisedLocalMode):
 
     def __init__(self, definition=NOTES, **options):
         super().__init__(**options)
-        self.gaps, self.unlinked, self.shore, self.island = set(), set(), set(), []
+        self.gaps, self.unlinked, self.near_isolated, self.isolated = set(), set(), set(), []
         self.hidden, self.unlisted = set(), set()
         self.queue = lambda: 0
         self._queue_length = 0
@@ -207,7 +208,7 @@ class DamagedIndex(DisguisedLocalMode):
         ]
         self.reindexed += changed
         if self.heals:
-            for uuid in sorted(changed, key=lambda uuid: [uuid] != self.island[:1]):  # the old nodes go first
+            for uuid in sorted(changed, key=lambda uuid: [uuid] != self.isolated[:1]):  # the old nodes go first
                 self._index_again(uuid)
         if self._cuts and self._cuts[0][0] in {item["class"] for item in objects}:
             _, lost, error = self._cuts.pop(0)
@@ -243,11 +244,11 @@ class DamagedIndex(DisguisedLocalMode):
         self.unlinked.discard(uuid)
         self.hidden.discard(uuid)
         self.unlisted.discard(uuid)
-        if self.island[:1] == [uuid]:  # no search reaches the others any more
-            self.unlinked.update(self.island[1:])
-            self.island = []
-        elif self.island and uuid in self.shore and uuid not in self.island:
-            self.island.append(uuid)
+        if self.isolated[:1] == [uuid]:  # no search reaches the others any more
+            self.unlinked.update(self.isolated[1:])
+            self.isolated = []
+        elif self.isolated and uuid in self.near_isolated and uuid not in self.isolated:
+            self.isolated.append(uuid)
 
     def _search(self, request, send, query):
         limit = int(re.search(r"limit: ?(\d+)", query)[1])
@@ -258,14 +259,16 @@ class DamagedIndex(DisguisedLocalMode):
             return response
         ((name, rows),) = body["data"]["Get"].items()
         origin = re.search(f'nearObject: ?{{ ?id: ?"({_UUID})', query)
-        is_stranded = bool(origin and self.island) and (origin[1] in self.shore or origin[1] in self.island)
+        ends_isolated = bool(origin and self.isolated) and (
+            origin[1] in self.near_isolated or origin[1] in self.isolated
+        )
 
         def is_found(uuid):
             if "where" in query or uuid in self.gaps:
                 return uuid not in self.gaps
             if uuid in self.hidden:
                 return bool(origin) and origin[1] == uuid
-            return uuid not in self.unlinked and (uuid in self.island) == is_stranded
+            return uuid not in self.unlinked and (uuid in self.isolated) == ends_isolated
 
         return answer(
             200, {"data": {"Get": {name: [row for row in rows if is_found(row["_additional"]["id"])][:limit]}}}

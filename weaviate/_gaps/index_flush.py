@@ -38,7 +38,7 @@ from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError
 from weaviate.types import JsonObject
 
 _RESTART_SECONDS = 0.5
-"""A shorter job can't hide a restart. 1.41.3 needs about this much CPU time to start, and waits for no timer."""
+"""The least time in which a server can restart. 1.41.3 needs about this much CPU time, and waits for no timer."""
 
 _TENANTS_AT_ONCE = 32
 _PAGES_AT_ONCE = 4
@@ -52,7 +52,7 @@ _LOG = logging.getLogger("weaviate")
 
 
 class LostDryRunError(WeaviateBaseError):
-    """The server took a dry run that had matches for a real delete."""
+    """A dry run has really deleted its matches, because a proxy dropped the flag `dryRun`."""
 
 
 def flush_indexes(
@@ -62,10 +62,13 @@ def flush_indexes(
     level: str | None = None,
     definition: JsonObject | None = None,
 ) -> Flow[None]:
-    """Flush the shards that have the `written` uuids of each tenant, as far as the key and any proxy allow a delete.
+    """Make the server write the vector indexes to disk, in the shards that have the `written` uuids of each tenant.
 
-    Raises only for a failure that may pass, and `LostDryRunError`. `name` must not be an alias, because permissions
-    name classes. `definition` is the class as the server has it, and saves its lookup.
+    The flush is a dry run of a batch delete, so it is skipped if the API key or a proxy allows no delete. Raises only
+    for a temporary failure, and `LostDryRunError`.
+
+    `name` must not be an alias, because permissions name classes. `definition` is the class as the server has it, and
+    saves its lookup.
     """
     if not (any(written.values()) and checks_indexes(connection)):
         return
@@ -81,7 +84,7 @@ def flush_indexes(
 
 
 def prepare_flush(connection: BaseConnection, name: str, tenant: str | None, level: str | None) -> Flow[None]:
-    """Send the requests of a flush that don't have to wait for the last write. Their answers are cached."""
+    """Send the lookups of a flush ahead of the job's last write. Their answers are cached for the flush."""
     with suppress(WeaviateBaseError):  # the flush meets the error again
         permissions = yield from recent_permissions(connection)
         if FLUSH_NEEDS_MATCH.is_in(connection.apis.release) and may_delete(permissions, name, tenant):
@@ -95,7 +98,10 @@ def try_to_flush(
     level: str | None = None,
     definition: JsonObject | None = None,
 ) -> Flow[bool]:
-    """Do as `flush_indexes` for a job that deletes nothing afterward. Return False after a failure that may pass."""
+    """Call `flush_indexes`, and return False instead of raising for a temporary failure.
+
+    Use this only in a job that deletes nothing afterward.
+    """
     try:
         yield from flush_indexes(connection, name, written, level, definition)
     except WeaviateBaseError as error:
@@ -115,11 +121,13 @@ def find_lost_vectors(
     *,
     checks_links: bool = False,
 ) -> Flow[dict[str | None, list[str]]]:
-    """Return by tenant the `written` uuids that an index lacks, if the server can have restarted since `started`.
+    """Return by tenant the `written` uuids that an index lacks, in case the server has restarted unnoticed.
 
-    `started` is a time of the connection's clock. Nothing points to a crash, so the check does not wait for queued
-    vectors, and its failure is only logged. With `checks_links`, it also logs what `IndexGaps.without_links` finds.
-    A graph can leave an object without links by itself, so that shows no crash.
+    Nothing is checked if too little time for a restart has passed since `started`, a time of the connection's clock.
+    There is no sign of a crash, so the check does not wait for queued vectors, and its failure is only logged.
+
+    With `checks_links`, objects without links in an hnsw graph are logged. They are not returned, because a graph can
+    have some without a crash.
     """
     if connection.clock() - started < _RESTART_SECONDS or not (any(written.values()) and checks_indexes(connection)):
         return {}
@@ -171,7 +179,10 @@ def hurried_connection[ConnectionT: BaseConnection](connection: ConnectionT) -> 
 
 
 def _still_active(name: str, tenants: list[str | None], release: tuple[int, ...]) -> Flow[list[str | None]]:
-    """Leave out the tenants that were deactivated during a job. That has flushed them, and a request can wake them."""
+    """Return the tenants that are still active.
+
+    Deactivating a tenant has flushed its indexes, and a request could activate it again.
+    """
     if not any(tenants):
         return tenants
     if len(tenants) == 1:
@@ -187,7 +198,7 @@ def _still_active(name: str, tenants: list[str | None], release: tuple[int, ...]
 
 
 class _Flush:
-    """The dry runs for one class."""
+    """Flushes the vector indexes of one class, by dry runs of a batch delete."""
 
     def __init__(self, connection: BaseConnection, name: str, level: str | None) -> None:
         self._apis = connection.apis
@@ -214,7 +225,10 @@ class _Flush:
             yield from concurrently(flushes, _TENANTS_AT_ONCE)
 
     def confirmed_limit(self, tenant: str | None) -> Flow[int | None]:
-        """Return the most matches that a dry run takes to the shards, or None if the server does not get the flag."""
+        """Check that the flag `dryRun` reaches the server, and return the server's limit of matches for a batch delete.
+
+        Return None if a proxy drops the flag. The check uses a filter that matches nothing, and a success is cached.
+        """
         known = self._catalog.recall(_CONFIRMED_LIMIT)
         if known.is_current:
             limit: int = known.value
@@ -227,7 +241,11 @@ class _Flush:
         return limit
 
     def _reach_one_shard(self, tenant: str | None, uuids: Iterable[str], size: int) -> Flow[None]:
-        """Name one object. Name the others only if it is missing, because its row has failed or it was deleted."""
+        """Flush a single shard, by a dry run that matches one of the `uuids`.
+
+        The first request names one object. The others are tried only if it is missing, because its row has failed or it
+        was deleted.
+        """
         rest = iter(uuids)
         page = list(islice(rest, 1))
         while page and not (yield from self._matches(tenant, page)):

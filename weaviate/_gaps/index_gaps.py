@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 
 
 type Occasion = Literal["import", "job", "call"]
-"""Who checks: an import or a batch, `copy` or a migration, or `schema.repair_index`."""
+"""The caller of a check: "import" for imports and batches, "job" for copies and migrations, "call" for repair_index."""
 
 CHECK_ERRORS = (WeaviateBaseError, KeyError, TypeError, ValueError)
 """The errors of a check that gets no answer, or an unexpected one."""
@@ -44,41 +44,47 @@ CHECK_ERRORS = (WeaviateBaseError, KeyError, TypeError, ValueError)
 _UUIDS_PER_ROUND = 20_000
 
 _SHORT_SECONDS = 10.0
-"""The least read timeout of a repair that nobody has asked for."""
+"""The shortest read timeout for the checks and repairs that the client makes on its own."""
 
 _POLL_SECONDS = 1.0
 
 _QUIET_SECONDS = 5.0
-"""How long objects must stay missing if the client has seen no cut. Their request may wait behind others."""
+"""How long objects must stay out of an index to count as missing, unless the client saw their write being cut off.
 
-ON_ISLAND = "it is stored, but it is parted from the rest of an hnsw graph. Rebuild the index"
+The request that writes them may still be waiting behind others.
+"""
+
+ISOLATED = "it is stored, but it is parted from the rest of an hnsw graph. Rebuild the index"
 _LOG = logging.getLogger("weaviate")
 
 
 def may_have_gaps(connection: BaseConnection) -> bool:
-    """Return False for local mode, which stores an object and its vector in one step."""
+    """Return True if an index can lack a stored object. Local mode stores an object and its vector in one step."""
     return not connection.apis.is_local_mode
 
 
 def checks_indexes(connection: BaseConnection) -> bool:
-    """Return True if the client may check indexes unasked: on a real server, with the workarounds on."""
+    """Return True if the client may check indexes on its own: on a real server, with `repairs` turned on."""
     return connection.repairs and may_have_gaps(connection)
 
 
 def checking_connection[ConnectionT: BaseConnection](connection: ConnectionT) -> ConnectionT:
-    """Return a connection for a check that gives up at its first error. A short timeout must not cut off its writes."""
+    """Return a connection for checking and repairing indexes: without retries, and with a minimum read timeout.
+
+    A shorter timeout could cut off the writes of the repair.
+    """
     timeouts = replace(connection.timeouts, read=max(connection.timeouts.read, _SHORT_SECONDS))
     return connection.with_options(timeouts=timeouts, retry=RetryPolicy(None))
 
 
 def repair_call(name: str, tenant: str | None) -> str:
-    """Return the call that closes the gaps of a class or tenant, as a user types it."""
+    """Return the text of the call that repairs the indexes of a class or tenant, for messages to the user."""
     arguments = repr(name) if tenant is None else f"{name!r}, tenant={tenant!r}"
     return f"schema.repair_index({arguments})"
 
 
 def log_gaps(name: str, tenant: str | None, cause: str, level: int = logging.WARNING) -> None:
-    """Log that a class may have gaps, and how to close them."""
+    """Log that vector searches may miss objects of a class, and name the call that repairs that."""
     _LOG.log(level, "Vector searches may miss objects of %s: call %s. %s", name, repair_call(name, tenant), cause)
 
 
@@ -118,9 +124,10 @@ class IndexGaps:
         return self._name
 
     def indexes(self) -> Flow[list[VectorIndex]]:
-        """Return the indexes to check.
+        """Return the vector and geo indexes to check. The first call looks up the class.
 
-        Only `repair_index` checks replicas. A cut does not reach their writes, and one that lags would look like a gap.
+        A class with replicas is checked only for `repair_index`. A closed connection does not stop the writes to
+        replicas, and a replica that lags would seem to lack objects.
         """
         from weaviate._gaps.index_searches import ClassSearches, indexes_of  # it loads graphql-core
 
@@ -139,9 +146,10 @@ class IndexGaps:
         return self._indexes
 
     def has_any(self, uuids: Sequence[str], vectors: JsonObject) -> Flow[bool]:
-        """Return True if an index seems to lack one of the objects. Another program's request can make it seem so.
+        """Return True if an index seems to lack one of the objects, which need not exist.
 
-        The objects need not exist. `vectors` has any values of their vectors by name, which saves reading one.
+        An object that another program is just writing can seem to be missing too. `vectors` maps the name of each
+        vector to any value of it. That saves reading one to search by.
         """
         for index in (yield from self.indexes()):
             if index.filter_shows_gaps and (yield from index.lacks_any(uuids, vectors.get(index.name))):
@@ -151,22 +159,22 @@ class IndexGaps:
         return False
 
     def has_all(self, uuids: Sequence[str], vector: Any) -> Flow[bool]:
-        """Return True if all these objects have the only vector of their class, and its index has them.
+        """Return True if the class has a single vector index, and that index has all these objects.
 
-        `vector` is any value of it. False proves nothing.
+        `vector` is any value to search by. False does not mean that an object is missing: `find` tells that.
         """
         shown = [index for index in (yield from self.indexes()) if index.filter_shows_gaps]
         return len(shown) == 1 and (yield from shown[0].has_all(uuids, vector))
 
     def shows_all(self, uuids: Sequence[str]) -> Flow[bool]:
-        """Return True if one search of each index finds these few stored objects. False proves nothing."""
+        """Return True if every index finds all of a few stored objects, in one search. After False, call `find`."""
         for index in (yield from self.indexes()):
             if index.filter_shows_gaps and not (yield from index.shows_all(uuids)):
                 return False
         return True
 
     def looks_whole(self, uuids: Collection[str]) -> Flow[bool]:
-        """Return True if no index lacks one of the objects, by the cheapest searches. False proves nothing."""
+        """Return True if the cheapest searches find all these objects in every index. After False, call `find`."""
         yield from self.indexes()
         if len(uuids) <= self._searches.most:
             return (yield from self.shows_all(list(uuids)))
@@ -179,14 +187,16 @@ class IndexGaps:
     def find(self, uuids: Collection[str], *, were_cut: bool = False) -> Flow[list[str]]:
         """Return those of the stored objects that an index lacks.
 
-        An index that needs a search for each object is checked only for objects that `were_cut`, and by `repair_index`.
+        Some kinds of index need a search for each object. They are checked only for `repair_index`, and with
+        `were_cut`, which says that the write of these objects was cut off.
         """
         return missing_from_any((yield from self._find_by_index(uuids, were_cut=were_cut)))
 
     def without_links(self, uuids: Collection[str]) -> Flow[list[str]]:
-        """Return those of the indexed objects of a small class that a graph does not reach.
+        """Return those of the objects that an hnsw index has, but that searches miss. Only a small class is checked.
 
-        A crash can end the log of a graph between its last nodes and their links, and so leave no gap.
+        A crash can end the commit log of an index after its last nodes, and before their links. `find` does not notice
+        that, because the nodes exist.
         """
         missed: list[str] = []
         for index in self._probed_graphs((yield from self.indexes())):
@@ -196,9 +206,10 @@ class IndexGaps:
         return list(dict.fromkeys(missed))
 
     def with_neighbors(self, missing: Sequence[str], uuids: Collection[str]) -> Flow[list[str]]:
-        """Return the gaps `missing`, and those of `uuids` that the same cut may have left without their links.
+        """Return the `missing` objects, and those of `uuids` that were written by the same requests.
 
-        These are the other objects of their requests, unless somebody has written them since.
+        A request that is cut off can leave any of its objects without links in an hnsw graph. The objects of one
+        request have the same update time, unless somebody has written them since.
         """
         if not (missing and any(index.is_graph for index in (yield from self.indexes()))):
             return list(missing)
@@ -210,27 +221,38 @@ class IndexGaps:
         return list(dict.fromkeys([*neighbors, *missing]))
 
     def probe(self, uuids: Sequence[str]) -> Flow[tuple[set[str], set[str]]]:
-        """Search for each object in each graph. Return those that are missed, and the members of the islands met."""
+        """Search each hnsw index for each object by its own vector. Return two sets of uuids.
+
+        The first has the objects that their search misses. The second has the members of the isolated components in
+        which searches have ended.
+        """
         missed: set[str] = set()
-        stranded: set[str] = set()
+        isolated: set[str] = set()
         for index in self._probed_graphs((yield from self.indexes())):
             yield from self._queue.wait()
-            yield from index.find_mainland(uuids)
+            yield from index.find_main_component(uuids)
             probes = yield from index.probe_after_cut(uuids)
             missed.update(uuid for uuid, probe in probes.items() if probe.is_missed)
-            stranded.update(member for probe in probes.values() for member in probe.island)
-        return missed, stranded
+            isolated.update(member for probe in probes.values() for member in probe.isolated)
+        return missed, isolated
 
-    def stranded(self, uuids: Sequence[str]) -> Flow[set[str]]:
-        """Return only the second result of `probe`. That is much faster if many of the objects are gaps."""
-        stranded: set[str] = set()
+    def isolated(self, uuids: Sequence[str]) -> Flow[set[str]]:
+        """Return the members of the isolated components of hnsw graphs in which searches for these objects end.
+
+        That is the second result of `probe`, but much faster if an index lacks many of the objects.
+        """
+        isolated: set[str] = set()
         for index in self._probed_graphs((yield from self.indexes())):
             yield from self._queue.wait()
-            stranded |= yield from index.islands_near(uuids)
-        return stranded
+            isolated |= yield from index.isolated_near(uuids)
+        return isolated
 
     def _probed_graphs(self, indexes: Iterable[VectorIndex]) -> list[VectorIndex]:
-        """Return the graphs in which a probe is safe. With several shards, the results of the others hide an island."""
+        """Return the hnsw indexes in which an object can be checked by a search for its own vector.
+
+        Return [] for a class with several shards. The results of the other shards would hide that a search has ended in
+        an isolated component.
+        """
         if self._tenant is None and has_several_shards(self._definition):
             return []
         return [index for index in indexes if index.is_graph]
@@ -260,10 +282,11 @@ class IndexGaps:
         return (yield from self._confirmed(index, (yield from index.missing(uuids)), _POLL_SECONDS))
 
     def _confirmed(self, index: VectorIndex, missing: list[str], quiet_seconds: float) -> Flow[list[str]]:
-        """Return the objects that stay missing while nothing is queued, and while the index takes none of them.
+        """Check the `missing` objects again after a pause, and return those that the index really lacks.
 
-        The objects of another request look missing too, between their storing and their indexing. A busy writer's
-        can do so at each look, but their update time changes.
+        An object also looks missing while another request is between storing and indexing it. So the check is repeated
+        until no vector is queued, and no further object appears. An object whose update time has changed is left out,
+        because a busy writer can make it look missing each time.
         """
         while missing:
             yield from self._queue.wait(index, missing)

@@ -1,4 +1,4 @@
-"""The least change of an object that makes the server index it anew.
+"""Changes an object as little as possible, so that writing it makes the server index it again. That is a *nudge*.
 
 The server leaves its indexes alone if a write has the stored vectors and places. If one number of them differs, it
 builds all entries of the object again:
@@ -38,7 +38,10 @@ def nudged(content: ObjectContent) -> ObjectContent | None:
 
 
 def harm_of_nudge(definition: JsonObject, names: Collection[str], release: tuple[int, ...]) -> str | None:
-    """Return the reason not to nudge an object that has the vectors with these names, or None."""
+    """Return why it is unsafe to reindex an object by writing a slightly changed vector, or None if it is safe.
+
+    `names` are the names of the object's vectors. Some servers would keep the changed multi-vector in their index.
+    """
     declared = vectors_by_name(definition)
     if any(indexes_each_row(section(declared, name)) for name in names) and DEAD_MULTI_VECTOR.is_in(release):
         return f"Rebuild the index, or upgrade the server: this Weaviate {DEAD_MULTI_VECTOR.about()}"
@@ -57,7 +60,7 @@ def _nudged_vector(vector: Sequence[Any]) -> list[Any]:
 
 
 def _next_float(number: float) -> float:
-    """Return the next float32 toward 0, so that a longitude stays in its range. For 0, return the least above it."""
+    """Return the next float32 toward 0, so that a longitude stays in range. For 0, return the smallest positive one."""
     (bits,) = struct.unpack("I", struct.pack("f", number))
     is_zero = bits in {0, _NEGATIVE_ZERO}
     changed: float = struct.unpack("f", struct.pack("I", 1 if is_zero else bits - 1))[0]

@@ -1,4 +1,4 @@
-"""The wait of an index check for the queue of ASYNC_INDEXING, whose vectors look the same as missing ones."""
+"""Waits for the queue of ASYNC_INDEXING before an index is checked, because queued vectors look like missing ones."""
 
 from __future__ import annotations
 
@@ -21,11 +21,11 @@ _POLL_SECONDS = 1.0
 
 
 class UnconfirmedGapsError(WeaviateBaseError):
-    """Objects look missing, but the key may not ask whether their vectors are only queued."""
+    """An index seems to lack objects, but the API key may not ask whether their vectors are only queued."""
 
 
 class QueuedVectorsError(WeaviateBaseError):
-    """Objects look missing, but their vectors may be in the queue of `ASYNC_INDEXING`."""
+    """An index seems to lack objects, but their vectors may still be in the queue of `ASYNC_INDEXING`."""
 
 
 class IndexQueue:

@@ -1,4 +1,4 @@
-"""Close the gaps of an index by patching stored objects. See `index_gaps`.
+"""Puts stored objects back into an index that lacks them, by patching them. `index_gaps` finds these objects.
 
 The server has no conditional write, so a patch can put an older vector under another program's newer text. Therefore
 only `schema.repair_index` patches, and a migration in its private copy, to which no other program writes.
@@ -18,7 +18,7 @@ from weaviate._core.objects import ObjectContent, vector_fields, writable_vector
 from weaviate._core.terminal import progress_bar
 from weaviate._core.uuids import PackedUuids
 from weaviate._gaps.index_flush import try_to_flush
-from weaviate._gaps.index_gaps import ON_ISLAND, IndexGaps, Occasion, missing_from_any
+from weaviate._gaps.index_gaps import ISOLATED, IndexGaps, Occasion, missing_from_any
 from weaviate._gaps.index_nudges import harm_of_nudge, nudged
 from weaviate._scan.object_reader import ObjectReader
 from weaviate._server.objects import get_object
@@ -38,8 +38,8 @@ _REPAIRS_PER_ROUND = 20
 _REPAIRS_AT_ONCE = 4
 _MOST_LISTED = 1000
 
-_ISLAND_ROUNDS = 8
-"""An object that is written again can join what is left of its island. Each round leaves a small part of it."""
+_COMPONENT_ROUNDS = 8
+"""The most rounds of writes that dissolve an isolated component. In each, a few objects can join what is left of it."""
 
 _UNREPAIRED = "it is stored, but a vector index lacks it, and writing it again does not repair that"
 _UNLINKED = "it is stored, but an hnsw graph does not link it to the other objects. Rebuild the index"
@@ -66,13 +66,13 @@ class IndexRepair(IndexGaps):
         """The uuids of all objects that were written again, also by a repair that has failed."""
 
     def repair(self, uuids: Collection[str], *, were_cut: bool = False) -> Flow[dict[str, str]]:
-        """Repair the objects that `find` returns, and return the reason for each that stays out of an index."""
+        """Write those objects again that an index lacks. Return the reason, by uuid, for each that is still missing."""
         gaps = yield from self._find_by_index(uuids, were_cut=were_cut)
         missing = missing_from_any(gaps)
         before = len(self.rewritten)
         failed: dict[str, str] = {}
         if missing:
-            # The graphs come first, because the gaps would join their islands.
+            # The graphs come first, because the missing objects would join their isolated components.
             failed |= yield from self._repair_graphs(gaps, missing, uuids)
             failed |= yield from self._close_gaps(gaps, missing)
         if self._occasion == "call" and not failed:
@@ -83,7 +83,10 @@ class IndexRepair(IndexGaps):
         return failed
 
     def _close_gaps(self, gaps: dict[VectorIndex, list[str]], missing: list[str]) -> Flow[dict[str, str]]:
-        """Write the objects again, and check the result. A restart can cut off a repair too, so each gets two tries."""
+        """Write the `missing` objects again, and return the reason for each that an index still lacks.
+
+        Each object gets two tries, because a restart can cut off a repair too.
+        """
         failed: dict[str, str] = {}
         for _ in range(2):
             failed |= yield from self._rewrite_all(missing)
@@ -99,7 +102,10 @@ class IndexRepair(IndexGaps):
     def _repair_graphs(
         self, gaps: dict[VectorIndex, list[str]], missing: list[str], uuids: Collection[str]
     ) -> Flow[dict[str, str]]:
-        """Probe the other objects of the requests that have left the gaps, and repair those that a search misses."""
+        """Repair the links in hnsw graphs of the objects that were written together with the `missing` ones.
+
+        The request that was cut off may have left them without links. Return the reason for each failure, by uuid.
+        """
         graphs = self._probed_graphs(gaps)
         if not graphs:
             return {}
@@ -109,23 +115,23 @@ class IndexRepair(IndexGaps):
             lacking = set(gaps[index])
             if self._occasion == "call":
                 yield from index.unreached(uuids)
-            yield from index.find_mainland(gaps[index])
+            yield from index.find_main_component(gaps[index])
             failed |= yield from self._repair_graph(index, [uuid for uuid in suspects if uuid not in lacking], uuids)
         return failed
 
     def _repair_small_graph(self, index: VectorIndex, uuids: Collection[str]) -> Flow[dict[str, str]]:
-        """Repair the objects of a small class that a search misses, although no gap points to them.
+        """Write the objects of a small class again that the index has, but that searches miss. Return the failures.
 
-        A crash can end the log of a graph between its last nodes and their links. And after a restart, no search passes
-        through the node of a deleted object. An object that is written again can take the only link to another one, so
-        each round looks at the whole class.
+        A crash can end the commit log of an index after its last nodes, and before their links. And after a restart, no
+        search passes through the node of a deleted object. An object that is written again can take the only link to
+        another one, so each round looks at the whole class.
         """
         unreached = yield from index.unreached(uuids)
         if not (yield from index.stored(unreached)):
             return {}
         probes = yield from index.probe_after_cut(list(uuids))
         left = _unlinked(probes) | {uuid: _UNLINKED for uuid, probe in probes.items() if probe.is_missed}
-        for _ in range(_ISLAND_ROUNDS):
+        for _ in range(_COMPONENT_ROUNDS):
             if not left:
                 break
             if failed := (yield from self._rewrite_all(list(left))):
@@ -136,30 +142,31 @@ class IndexRepair(IndexGaps):
         return left
 
     def _repair_graph(self, index: VectorIndex, suspects: list[str], uuids: Collection[str]) -> Flow[dict[str, str]]:
-        """Write the islands and the objects that a probe misses again, until no probe ends on an island.
+        """Search for each of the `suspects` by its own vector, and repair what the searches show. Return the failures.
 
-        `repair_index` also goes on until no probe misses its object.
+        Each round writes the missed objects again, and the members of isolated components. The rounds end when no
+        search ends in such a component. `repair_index` also goes on until no search misses its object.
         """
         is_strict = self._occasion == "call"
-        for _ in range(_ISLAND_ROUNDS):
+        for _ in range(_COMPONENT_ROUNDS):
             probes = yield from index.probe_after_cut(suspects)
             missed = [uuid for uuid, probe in probes.items() if probe.is_missed]
-            stranded = [uuid for uuid, probe in probes.items() if probe.island]
-            island = {member for probe in probes.values() for member in probe.island}
+            diverted = [uuid for uuid, probe in probes.items() if probe.isolated]
+            isolated = {member for probe in probes.values() for member in probe.isolated}
             # A migration tracks the update times of its page, so it must not write any other object.
-            if self._occasion == "job" and not island.issubset(uuids):
-                return dict.fromkeys(sorted(island.intersection(uuids)), ON_ISLAND)
-            # The node that has begun an island is a suspect. Once it is gone, the others can leave.
-            members = sorted(island, key=lambda member: member not in probes)
+            if self._occasion == "job" and not isolated.issubset(uuids):
+                return dict.fromkeys(sorted(isolated.intersection(uuids)), ISOLATED)
+            # The first node of an isolated component is a suspect. Once it is gone, the others can leave.
+            members = sorted(isolated, key=lambda member: member not in probes)
             failed = yield from self._rewrite_all(list(dict.fromkeys(members + missed)))
-            if failed or not (island or (is_strict and _unlinked(probes))):
+            if failed or not (isolated or (is_strict and _unlinked(probes))):
                 return failed
             yield from self._queue.wait()
             if is_strict:
                 yield from index.unreached(uuids)
-            suspects = list(dict.fromkeys(members + missed + stranded))
+            suspects = list(dict.fromkeys(members + missed + diverted))
         probes = yield from index.probe_after_cut(suspects)
-        return _unlinked(probes) if is_strict else _on_islands(probes)
+        return _unlinked(probes) if is_strict else _isolated(probes)
 
     # Writes
 
@@ -180,10 +187,11 @@ class IndexRepair(IndexGaps):
         return failed
 
     def _rewrite(self, uuid: str) -> Flow[str | None]:
-        """Nudge an object, and restore it. Return the reason if that fails.
+        """Make the server index an object again, by a tiny change and its reversal. Return the reason if that fails.
 
-        Patches leave the other values and the references alone, and create no object that was deleted meanwhile. They
-        undo a vector that another program writes after the read, which shows only if it changes a property too.
+        Both writes are patches, which leave the other values and the references alone, and create no object that was
+        deleted meanwhile. They undo a vector that another program writes after the read. That is noticed only if the
+        program changes a property too.
         """
         try:
             before = yield from self._read(uuid)
@@ -233,13 +241,13 @@ class IndexRepair(IndexGaps):
         expect((yield patch), "Repair object", 204, 404)
 
 
-def _on_islands(probes: Mapping[str, Probe]) -> dict[str, str]:
-    return {member: ON_ISLAND for probe in probes.values() for member in probe.island}
+def _isolated(probes: Mapping[str, Probe]) -> dict[str, str]:
+    return {member: ISOLATED for probe in probes.values() for member in probe.isolated}
 
 
 def _unlinked(probes: Mapping[str, Probe]) -> dict[str, str]:
-    """Return the reason for each object on an island, and then for each that needs links."""
-    return _on_islands(probes) | {uuid: _UNLINKED for uuid, probe in probes.items() if probe.needs_links}
+    """Return a reason, by uuid, for each object that is in an isolated component or lacks its links."""
+    return _isolated(probes) | {uuid: _UNLINKED for uuid, probe in probes.items() if probe.needs_links}
 
 
 def _patch_from(old: ObjectContent, new: ObjectContent) -> JsonObject:
@@ -249,7 +257,7 @@ def _patch_from(old: ObjectContent, new: ObjectContent) -> JsonObject:
 
 
 def _describe_failures(failed: dict[str, str]) -> str:
-    """Return a text for the result of `IndexRepair.repair`, which must not be empty."""
+    """Return the text of an error for the objects that could not be repaired. `failed` has at least one."""
     (uuid, reason), *others = failed.items()
     text = f"{count_text(len(failed))} could not be repaired. The first is {uuid}: {reason}"
     listed = ", ".join(uuid for uuid, _ in others[:_MOST_LISTED])

@@ -4,9 +4,10 @@
   and multi-vector indexes answer it from the stored objects, and an hnsw index also returns nodes that have no links.
 * A *probe* is an unfiltered search for one object by its own vector.
 
-An hnsw index links a new node layer by layer, from the top. If a cut stops that after an upper layer, every search
-that comes near the node ends there, and so does every insert. Such a node and those that join it are an *island*. A
-probe that ends on an island misses healthy objects, and writing those again would only move them onto the island.
+An hnsw index links a new node layer by layer, from the top. If the write is cut off after an upper layer, every search
+that comes near the node ends there, and so does every insert. Such a node and those that join it are an *isolated
+component* of the graph, with no link to its *main component*. A probe that ends in an isolated component misses healthy
+objects, and writing those again would only move them into it.
 https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/hnsw/neighbor_connections.go#L87-L96
 """
 
@@ -43,19 +44,19 @@ _AT_ONCE = 4
 """The number of concurrent requests."""
 
 _PAGE_SIZE = 1000
-"""The number of uuids in a filter, and the limit of a wide probe."""
+"""The number of uuids in a filter, and the limit of the widest vector search."""
 
 _NARROW = 10
-"""The limit of the first probe for an object. It settles the case of a healthy one."""
+"""The limit of the first search for an object by its own vector. That is enough to find a healthy object."""
 
-_ISLAND = 100
-"""The same after a cut. An island with fewer objects can't fill the results."""
+_LIMIT_AFTER_CUT = 100
+"""The limit of that search after a write was cut off. Fewer results point to an isolated component of the graph."""
 
 _MOST_CUT_LINKS = 16
-"""A crash takes the links of only the last nodes. If more lack them, a vector near all others has displaced them."""
+"""The most nodes that a crash leaves without links. More mean that a vector near all others has displaced them."""
 
-_MANY_TWINS = 16
-"""From about this many equal vectors on, they fill each other's links, and a healthy index returns only some."""
+_MANY_DUPLICATES = 16
+"""The number of equal vectors from which they link only to each other, so that a healthy index misses some."""
 
 _SAMPLED = 50
 """The number of objects that are read for a vector to search with. A small request then needs no second read."""
@@ -64,14 +65,16 @@ _GEO_METERS = 1
 """The radius of the filter that looks for one place."""
 
 _ORIGINS = 30
-"""The most wide probes that look for the main part of a graph. In a small one, half of all can end on one island."""
+"""The most searches for the main component of a graph. In a small graph, half of all can end in an isolated one."""
 
 
 class ClassSearches:
-    """Runs the queries of a check in one class or tenant. `run` gets a function for each request, and may retry it.
+    """Sends the queries that check the indexes of one class or tenant.
 
-    With `doubts_filter`, an object that a filter by its uuid does not find is also read by that uuid. A server that
-    crashes can store an object without any of its indexes.
+    `run` gets a function for each request, and may retry it.
+
+    With `doubts_filter`, an object that a filter by its uuid does not find is also read over the REST API. A server
+    that crashes can store an object without any of its indexes.
     """
 
     def __init__(
@@ -90,7 +93,7 @@ class ClassSearches:
         self._tenant = tenant
         self._run = run
         self.most = _PAGE_SIZE
-        """The highest limit. It shrinks if the server's QUERY_MAXIMUM_RESULTS is lower."""
+        """The highest limit of a query. It shrinks if the server's QUERY_MAXIMUM_RESULTS is lower."""
 
     def query(self, *fields: str) -> GetQuery[Any]:
         """Return a query for the uuid and these other `_additional` fields."""
@@ -99,7 +102,7 @@ class ClassSearches:
     def among(
         self, query: GetQuery[Any], uuids: Sequence[str], filter_for: Callable[[Sequence[str]], JsonObject] = by_uuids
     ) -> Flow[dict[str, JsonObject]]:
-        """Return by uuid the `_additional` fields of those objects that a query finds."""
+        """Run a query restricted to these uuids, and return the `_additional` fields of its results by uuid."""
         while uuids:
             size = min(self.most, len(uuids))
             pages = [uuids[start : start + size] for start in range(0, len(uuids), size)]
@@ -123,7 +126,7 @@ class ClassSearches:
         return sum(row["meta"]["count"] for rows in results for row in rows)
 
     def counts_agree(self, uuids: Sequence[str], near: JsonObject) -> Flow[tuple[int, bool]]:
-        """Return how many of the objects a filtered search finds, and True if no others exist."""
+        """Return how many of the objects the vector search `near` finds, and True if it finds all that exist."""
         if len(uuids) <= self.most and self._connection.requests_at_once > 1:
             indexed, stored = yield from concurrently([self.count(uuids, near), self.count(uuids)], 2)
             return indexed, indexed == stored
@@ -131,7 +134,10 @@ class ClassSearches:
         return indexed, indexed == len(uuids) or indexed == (yield from self.count(uuids))
 
     def first(self, query: GetQuery[Any], limit: int) -> Flow[dict[str, JsonObject]]:
-        """Return by uuid the `_additional` fields of the first results, at most `limit` and at most `most`."""
+        """Run a query with a limit, and return the `_additional` fields of its results by uuid.
+
+        The limit is lowered to the highest one that the server accepts.
+        """
         while True:
             size = min(self.most, limit)
             try:
@@ -164,10 +170,10 @@ class ClassSearches:
                 return places | ((yield from self.places(name, uuids[size:])) if uuids[size:] else {})
 
     def around(self, name: str, place: JsonObject) -> Flow[Collection[str]]:
-        """Return the uuids of up to `_MANY_TWINS` objects that the index of a geo property has at a place."""
+        """Return the uuids that a geo filter finds at the coordinates `place`, up to `_MANY_DUPLICATES` of them."""
         geo_range = {"geoCoordinates": place, "distance": {"max": _GEO_METERS}}
         where = condition(name, "WithinGeoRange", valueGeoRange=geo_range)
-        return (yield from self._rows(self.query(), min(_MANY_TWINS, self.most), where))
+        return (yield from self._rows(self.query(), min(_MANY_DUPLICATES, self.most), where))
 
     def update_times(self, uuids: Sequence[str]) -> Flow[dict[str, object]]:
         """Return the update time of each object that exists. All objects of one batch request have the same."""
@@ -190,19 +196,20 @@ class Probe(NamedTuple):
 
     * `is_missed`: the search has left the object out, although it should be among the results.
     * `has_node`: a search with a filter does find the missed object in a graph, so it lacks only its links.
-    * `island`: the uuids of the island on which the search has ended. It proves nothing about the object then.
+    * `isolated`: the uuids of the results, if the search has ended in an isolated component of the graph. The search
+      then proves nothing about the object.
     * `is_outranked`: many others are nearer to the object than it is itself, as the distance `dot` allows. Even a
       healthy graph may have no link to it.
     """
 
     is_missed: bool = False
     has_node: bool = False
-    island: Collection[str] = ()
+    isolated: Collection[str] = ()
     is_outranked: bool = False
 
     @property
     def needs_links(self) -> bool:
-        """True if the object is missed, and a healthy graph would find it."""
+        """True if the search has missed the object, although a healthy graph would have a link to it."""
         return self.is_missed and not self.is_outranked
 
 
@@ -218,7 +225,7 @@ class VectorIndex:
         self._target = {} if name == UNNAMED else {"targetVectors": [name]}
         self._sample: Any = None  # any stored value of the vector, to search with
         self._is_sampled = False
-        self._mainland: Collection[str] = ()  # the results of a wide probe that has not ended on an island
+        self._main_component: Collection[str] = ()  # the results of a search that has found most objects
         self._unreached: list[str] = []  # the objects of a small class that are not among those results
         self._is_small = False  # True if all objects fit into one result
         config = section(settings, "vectorIndexConfig")
@@ -238,7 +245,10 @@ class VectorIndex:
         return list(vectors)
 
     def missing(self, uuids: Sequence[str]) -> Flow[list[str]]:
-        """Return those objects that have this vector, and that the index lacks. It may take a probe for each."""
+        """Return those of the objects that have this vector, but are not in its index.
+
+        If a filtered search can't show that for this kind of index, each object takes a search of its own.
+        """
         if self.filter_shows_gaps:
             return (yield from self._filtered_out(uuids))
         probes = yield from self._probe_all((yield from self.stored(uuids)), _NARROW)
@@ -246,9 +256,10 @@ class VectorIndex:
         return [uuid for uuid, probe in probes.items() if probe.is_missed and not probe.has_node]
 
     def lacks_any(self, uuids: Sequence[str], vector: Any) -> Flow[bool]:
-        """Do as `missing`, for objects that may not exist. `vector` is any value to search by, or None.
+        """Return True if one of the objects has this vector, but is not in its index. The objects need not exist.
 
-        Counts settle the case of healthy objects. They take half the time of a search that returns the uuids.
+        `vector` is any value to search by, or None. The check starts with counts, which are enough for healthy objects,
+        and take half the time of a search that returns the uuids.
         """
         origin = self._sample if self._is_sampled else vector
         if origin is not None:
@@ -262,11 +273,11 @@ class VectorIndex:
         return bool((yield from self._filtered_out(uuids)))
 
     def has_all(self, uuids: Sequence[str], vector: Any) -> Flow[bool]:
-        """Return True if a filtered search counts all these objects. `vector` is any value to search by."""
+        """Return True if the index has all these objects, by counting them. `vector` is any value to search by."""
         return (yield from self._searches.count(uuids, {"vector": vector, **self._target})) == len(uuids)
 
     def shows_all(self, uuids: Sequence[str]) -> Flow[bool]:
-        """Return True if a filtered search from the first of these objects finds them all."""
+        """Return True if the index has all these objects, by one search that starts from the first of them."""
         try:
             found = yield from self._searches.among(self._query_near(uuids[0]), uuids, _by_lower_case)
         except WeaviateGraphQLError:  # that object has no vector
@@ -274,70 +285,81 @@ class VectorIndex:
         return all(uuid in found for uuid in uuids)
 
     def probe_after_cut(self, uuids: Sequence[str]) -> Flow[dict[str, Probe]]:
-        """Probe those objects that have this vector, with enough results to tell an island."""
-        return (yield from self._probe_all((yield from self.stored(uuids)), _ISLAND))
+        """Search for each object by its own vector, and return the results by uuid. Skip objects without this vector.
+
+        Each search asks for enough results to notice if it ends in an isolated component of the graph.
+        """
+        return (yield from self._probe_all((yield from self.stored(uuids)), _LIMIT_AFTER_CUT))
 
     def unreached(self, uuids: Collection[str]) -> Flow[list[str]]:
-        """Return the objects that a wide search misses, and remember them for the probes.
+        """Return the objects that are outside the main component of the graph, and remember them for later searches.
 
-        `uuids` are all of the class, and must fit into one result.
+        `uuids` are all objects of the class. Return [] if they don't fit into the result of one search.
         """
         if len(uuids) >= self._searches.most:
             return []
-        self._mainland = ()  # a repair may have changed it
+        self._main_component = ()  # a repair may have changed it
         self._is_small = True
-        yield from self.find_mainland([])
-        self._unreached = [uuid for uuid in uuids if self._mainland and uuid not in self._mainland]
+        yield from self.find_main_component([])
+        self._unreached = [uuid for uuid in uuids if self._main_component and uuid not in self._main_component]
         return self._unreached
 
     def without_links(self, uuids: Sequence[str]) -> Flow[list[str]]:
-        """Return those of these indexed objects that searches miss, if one result can show their whole class."""
+        """Return those of the objects that the index has, but that searches miss because the graph lacks their links.
+
+        Return [] if the class is too large for one search to list it.
+        """
         near = yield from self._unless_deleted(uuids[0], self._near(uuids[0], _PAGE_SIZE))
         if not near or len(near) >= self._searches.most or all(uuid in near for uuid in uuids):
             return []
-        if max(Counter(round(distance, 5) for distance in near.values()).values()) >= _MANY_TWINS:
+        if max(Counter(round(distance, 5) for distance in near.values()).values()) >= _MANY_DUPLICATES:
             return []  # equal vectors cut others off too, and no write repairs that
         unreached = yield from self.unreached(uuids)
-        if len(self._mainland) >= self._searches.most or len(unreached) > _MOST_CUT_LINKS:
+        if len(self._main_component) >= self._searches.most or len(unreached) > _MOST_CUT_LINKS:
             return []
         probes = yield from self.probe_after_cut(unreached)
-        return [uuid for uuid, probe in probes.items() if probe.needs_links or uuid in probe.island]
+        return [uuid for uuid, probe in probes.items() if probe.needs_links or uuid in probe.isolated]
 
-    def islands_near(self, uuids: Sequence[str]) -> Flow[set[str]]:
-        """Return the members of the islands on which searches for these objects end. A gap costs no wide probe."""
+    def isolated_near(self, uuids: Sequence[str]) -> Flow[set[str]]:
+        """Search from each object, and return the members of the isolated components in which these searches end.
+
+        Only a search with too few results is repeated with a high limit, so objects that the index lacks cost little.
+        """
         stored = yield from self.stored(uuids)
-        yield from self.find_mainland(stored)
-        searches = [self._unless_deleted(uuid, self._near(uuid, _ISLAND)) for uuid in stored]
+        yield from self.find_main_component(stored)
+        searches = [self._unless_deleted(uuid, self._near(uuid, _LIMIT_AFTER_CUT)) for uuid in stored]
         results = yield from concurrently(searches, _AT_ONCE)
-        shore = [
+        suspects = [
             uuid
             for uuid, near in zip(stored, results, strict=True)
-            if near is not None and self._may_be_island(near, _ISLAND)
+            if near is not None and self._may_be_isolated(near, _LIMIT_AFTER_CUT)
         ]
-        probes = yield from self._probe_all(shore, _ISLAND)
-        return {member for probe in probes.values() for member in probe.island}
+        probes = yield from self._probe_all(suspects, _LIMIT_AFTER_CUT)
+        return {member for probe in probes.values() for member in probe.isolated}
 
-    def find_mainland(self, origins: Sequence[str]) -> Flow[None]:
-        """Search widely until a result has most objects. Probes need that result to tell an island.
+    def find_main_component(self, origins: Sequence[str]) -> Flow[None]:
+        """Find and remember the main component of the graph: the result of a search that has over half of the objects.
 
-        The first search starts at one of `origins`, which have this vector. Further ones start anywhere in the class.
+        Later searches are compared with it, to notice if they end in an isolated component. The first search starts at
+        one of `origins`, which have this vector. Further ones start anywhere in the class.
         """
-        yield from self._widen_mainland(origins[:1], self._searches.most)
-        if 2 * len(self._mainland) <= self._searches.most:
+        yield from self._search_main_component(origins[:1], self._searches.most)
+        if 2 * len(self._main_component) <= self._searches.most:
             objects = list((yield from self._searches.first(self._searches.query(), _PAGE_SIZE)))
-            if 2 * len(self._mainland) <= len(objects):
+            if 2 * len(self._main_component) <= len(objects):
                 others = yield from self.stored(objects[:_SAMPLED])
-                yield from self._widen_mainland([*others, *origins[1:_ORIGINS]][:_ORIGINS], len(objects))
+                yield from self._search_main_component([*others, *origins[1:_ORIGINS]][:_ORIGINS], len(objects))
 
-    def _widen_mainland(self, origins: Sequence[str], count: int) -> Flow[None]:
-        """Keep the largest result of wide searches, and stop once it has most of `count` objects."""
+    def _search_main_component(self, origins: Sequence[str], count: int) -> Flow[None]:
+        """Search from each origin until one result has over half of `count` objects, and keep the largest result."""
         for uuid in origins:
-            if 2 * len(self._mainland) > count:
+            if 2 * len(self._main_component) > count:
                 return
             near = yield from self._unless_deleted(uuid, self._near(uuid, _PAGE_SIZE))
-            self._mainland = max(self._mainland, near or (), key=len)
+            self._main_component = max(self._main_component, near or (), key=len)
 
     def _filtered_out(self, uuids: Sequence[str]) -> Flow[list[str]]:
+        """Return those of the objects that have this vector, but that a search filtered by their uuids misses."""
         if not self._is_sampled:
             self._is_sampled = True
             uuids = [*(yield from self.stored(uuids[:_SAMPLED])), *uuids[_SAMPLED:]]
@@ -355,8 +377,8 @@ class VectorIndex:
     def _probe_all(self, uuids: Sequence[str], limit: int) -> Flow[dict[str, Probe]]:
         if not uuids:
             return {}
-        if self.is_graph and not self._mainland:
-            yield from self.find_mainland(uuids)
+        if self.is_graph and not self._main_component:
+            yield from self.find_main_component(uuids)
         flows = [self._unless_deleted(uuid, self._probe(uuid, limit)) for uuid in uuids]
         probes = yield from concurrently(flows, _AT_ONCE)
         return {uuid: probe for uuid, probe in zip(uuids, probes, strict=True) if probe is not None}
@@ -371,18 +393,22 @@ class VectorIndex:
             return None
 
     def _probe(self, uuid: str, limit: int) -> Flow[Probe]:
-        """Search for an object. Only a wide search counts against it, because a narrow one also misses healthy ones."""
+        """Search for an object by its own vector, and return whether the search finds it.
+
+        A search with a low `limit` misses healthy objects too. So a miss counts only after a second search with a high
+        limit.
+        """
         near = yield from self._near(uuid, limit)
-        if uuid in near and not self._may_be_island(near, limit):
+        if uuid in near and not self._may_be_isolated(near, limit):
             # An upper layer can lead to a node that nothing links to. Only the searches that start there find it.
             is_missed = uuid in self._unreached and _belongs_among(near[uuid], near.values())
             return Probe(is_missed=is_missed, has_node=True, is_outranked=_is_outranked(near[uuid], near.values()))
         near = yield from self._near(uuid, _PAGE_SIZE)
-        if self._may_be_island(near, _PAGE_SIZE):
+        if self._may_be_isolated(near, _PAGE_SIZE):
             # Dead vectors shorten a result too, and equal vectors link only to each other. No write repairs those.
             is_short = len(near) <= self._searches.most // 2
             are_distinct = 2 * len(set(near.values())) > len(near)
-            return Probe(island=list(near)) if is_short and are_distinct else Probe()
+            return Probe(isolated=list(near)) if is_short and are_distinct else Probe()
         if uuid in near:
             return Probe()
         own = yield from self._own_distance(uuid)
@@ -392,14 +418,15 @@ class VectorIndex:
             is_outranked=_is_outranked(own, near.values()),
         )
 
-    def _may_be_island(self, near: Collection[str], limit: int) -> bool:
-        is_short = len(near) < min(limit, self._searches.most) and len(near) < len(self._mainland)
-        # Links can lead onto an island, but not back. That shows only if the mainland is the whole graph.
-        is_dead_end = self._is_small and 2 * len(near) <= len(self._mainland)
-        return is_short and (is_dead_end or not any(uuid in self._mainland for uuid in near))
+    def _may_be_isolated(self, near: Collection[str], limit: int) -> bool:
+        """Return True if a search with the results `near` may have ended in an isolated component of the graph."""
+        is_short = len(near) < min(limit, self._searches.most) and len(near) < len(self._main_component)
+        # Links can lead into an isolated component, but not back. That shows only if one result has the whole graph.
+        is_dead_end = self._is_small and 2 * len(near) <= len(self._main_component)
+        return is_short and (is_dead_end or not any(uuid in self._main_component for uuid in near))
 
     def _own_distance(self, uuid: str) -> Flow[float | None]:
-        """Return the distance of an object from itself, or None if the index has none."""
+        """Return the distance that the index reports from an object to itself, or None if it lacks the object."""
         try:
             rows = yield from self._searches.among(self._query_near(uuid), [uuid])
         except UnexpectedStatusCodeException as error:
@@ -428,20 +455,22 @@ class GeoIndex(VectorIndex):
         self.is_graph = False
 
     def missing(self, uuids: Sequence[str]) -> Flow[list[str]]:
-        """Return those objects that have a place, and that a filter around that place misses.
+        """Return those of the objects that have coordinates, but that a geo filter around these coordinates misses.
 
-        Each takes a search, because a wide filter finds at most 800 places, even in a healthy index.
+        Each object takes a search of its own, because a large area finds at most 800 objects, even in a healthy index.
         """
         if not uuids:
             return []
         places = yield from self._searches.places(self.name, uuids)
         searches = [self._searches.around(self.name, place) for place in places.values()]
         found = yield from concurrently(searches, _AT_ONCE)
-        return [uuid for uuid, near in zip(places, found, strict=True) if uuid not in near and len(near) < _MANY_TWINS]
+        return [
+            uuid for uuid, near in zip(places, found, strict=True) if uuid not in near and len(near) < _MANY_DUPLICATES
+        ]
 
 
 def indexes_of(definition: JsonObject, searches: ClassSearches) -> list[VectorIndex]:
-    """Return the indexes of a class that a cut can damage: those of its vectors and of its geo properties."""
+    """Return the vector and geo indexes of a class, which lack an object if its write was cut off."""
     vectors = vectors_by_name(definition)
     indexes = [VectorIndex(searches, name, settings) for name, settings in vectors.items() if has_index(settings)]
     for name, item in properties_by_name(definition).items():
@@ -451,12 +480,14 @@ def indexes_of(definition: JsonObject, searches: ClassSearches) -> list[VectorIn
 
 
 def _belongs_among(own: float | None, distances: Collection[float]) -> bool:
-    """Return True if an object with the distance `own` from itself should be among the results with these distances.
+    """Return True if a healthy index would return an object in a search by its own vector.
 
-    With the distance `dot`, other objects can be nearer to an object than it is itself.
+    `own` is the object's distance from itself, and `distances` are those of the search's results. The object may
+    rightly be missing if many objects have the same vector, or if all results are nearer than `own`, as the distance
+    `dot` allows.
     """
-    twins = sum(math.isclose(distance, own or 0.0, abs_tol=1e-5) for distance in distances)
-    if twins >= _MANY_TWINS:
+    duplicates = sum(math.isclose(distance, own or 0.0, abs_tol=1e-5) for distance in distances)
+    if duplicates >= _MANY_DUPLICATES:
         return False
     return own is None or len(distances) < _NARROW or own < max(distances)
 

@@ -103,12 +103,12 @@ def test_a_row_that_loses_its_links_when_it_is_written_anew_is_written_once_more
     assert [ids(batch) for batch in server.batches()[4:]] == [[uid(3)]] * 2
 
 
-def test_a_row_that_joins_the_island_of_another_object_is_reported():
+def test_a_row_that_joins_the_isolated_component_of_another_object_is_reported():
     server = DamagedIndex()
     server.fill(note_rows(1, start=50))
     server.cut_next_batch([uid(9)])
-    server.island = [uid(50)]
-    server.shore.add(uid(4))
+    server.isolated = [uid(50)]
+    server.near_isolated.add(uid(4))
 
     (failed,) = write_block(server, note_rows(10))
 

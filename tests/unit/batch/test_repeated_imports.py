@@ -124,12 +124,12 @@ def test_no_row_is_written_after_it_has_been_acknowledged_and_another_program_ha
 
 @pytest.mark.stress
 @pytest.mark.each_commit
-def test_an_island_with_objects_of_other_requests_is_left_to_repair_index_which_then_finds_it():
+def test_an_isolated_component_with_objects_of_other_requests_is_left_to_repair_index_which_then_finds_it():
     server = DamagedIndex()
     server.fill(note_rows(20))
     server.gaps.add(uid(19))
-    server.island = [uid(9), uid(12)]
-    server.shore.add(uid(15))
+    server.isolated = [uid(9), uid(12)]
+    server.near_isolated.add(uid(15))
     client = server.client()
     client.batch.configure(batch_size=10, dynamic=False)
 
@@ -139,19 +139,19 @@ def test_an_island_with_objects_of_other_requests_is_left_to_repair_index_which_
     assert [(each.uuid, ADVICE in each.reason) for each in result.failed] == [(uid(12), True), (uid(19), True)]
     assert server.reindexed == []
     client.schema.repair_index("Note")
-    assert (server.island, server.unlinked, server.gaps) == ([], set(), set())
+    assert (server.isolated, server.unlinked, server.gaps) == ([], set(), set())
 
 
 @pytest.mark.stress
 @pytest.mark.each_commit
-def test_an_island_within_one_request_is_written_anew():
+def test_an_isolated_component_within_one_request_is_written_anew():
     server = DamagedIndex()
     server.fill(SMALL)
     server.gaps.add(uid(9))
-    server.island = [uid(8), uid(2)]
+    server.isolated = [uid(8), uid(2)]
 
     assert server.client().batch.import_objects(SMALL, "Note").failed == []
-    assert (server.island, server.unlinked, server.gaps) == ([], set(), set())
+    assert (server.isolated, server.unlinked, server.gaps) == ([], set(), set())
 
 
 def test_a_first_row_with_a_vector_of_the_wrong_length_does_not_hide_a_gap(killed):

@@ -167,9 +167,9 @@ def test_a_failed_check_names_the_repair_and_the_copy_succeeds_only_on_request(c
 
 @pytest.mark.stress
 @pytest.mark.each_commit
-def test_an_island_with_objects_of_other_programs_is_reported_and_not_written(copy, target):
+def test_an_isolated_component_with_objects_of_other_programs_is_reported_and_not_written(copy, target):
     target.fill(note_rows(1, start=50))
-    target.island = [uid(50), uid(8)]
+    target.isolated = [uid(50), uid(8)]
 
     done = copy()
 

@@ -406,13 +406,13 @@ def test_unlinked_nodes_are_written_only_if_the_class_has_one_graph(settings, te
 
 
 @pytest.mark.parametrize(("occasion", "numbers"), [("call", range(2, 8)), ("job", range(8))])
-def test_an_island_is_written_and_the_objects_on_its_shore_are_not(occasion, numbers):
+def test_an_isolated_component_is_written_and_the_objects_near_it_are_not(occasion, numbers):
     check = with_graph(occasion)
-    check.server.island = [uid(6), FIRST]
-    check.server.shore.add(uid(5))
+    check.server.isolated = [uid(6), FIRST]
+    check.server.near_isolated.add(uid(5))
 
     assert written(check, numbers) == ([0, 6, 7], {})
-    assert (check.server.island, check.server.unlinked) == ([], set())
+    assert (check.server.isolated, check.server.unlinked) == ([], set())
 
 
 def test_a_flat_index_needs_the_update_times_only_of_its_gaps():
@@ -432,9 +432,9 @@ def test_the_objects_of_a_cut_request_are_found_in_every_part_of_a_long_list(mon
     assert written(check) == ([3, 6, 7], {})
 
 
-def test_an_island_is_told_from_the_rest_of_the_graph_if_its_node_is_the_only_one_to_probe():
+def test_an_isolated_component_is_told_from_the_rest_of_the_graph_if_its_node_is_the_only_one_to_probe():
     check = with_graph()
-    check.server.island = [uid(6)]
+    check.server.isolated = [uid(6)]
 
     assert written(check, [6, 7]) == ([6, 7], {})
 
@@ -463,9 +463,9 @@ def test_a_failure_in_one_graph_is_reported_although_the_next_graph_has_none():
     assert list(check.repair([uid(number) for number in range(4)])) == [FIRST]
 
 
-def test_a_job_writes_no_island_that_reaches_beyond_its_page():
+def test_a_job_writes_no_isolated_component_that_reaches_beyond_its_page():
     check = with_graph("job")
-    check.server.island = [uid(6), FIRST]
+    check.server.isolated = [uid(6), FIRST]
 
     numbers, failed = written(check, range(2, 8))
 
@@ -475,9 +475,9 @@ def test_a_job_writes_no_island_that_reaches_beyond_its_page():
 
 @pytest.mark.stress
 @pytest.mark.each_commit
-def test_an_island_that_stays_is_reported():
+def test_an_isolated_component_that_stays_is_reported():
     check = with_graph()
-    check.server.island = [uid(6), FIRST]
+    check.server.isolated = [uid(6), FIRST]
     check.server.heals = False
 
     _, failed = written(check)
@@ -485,9 +485,9 @@ def test_an_island_that_stays_is_reported():
     assert ["Rebuild the index" in failed[each] for each in (FIRST, uid(6))] == [True, True]
 
 
-def test_an_island_that_cannot_be_written_gets_one_try():
+def test_an_isolated_component_that_cannot_be_written_gets_one_try():
     check = with_graph()
-    check.server.island = [uid(6), FIRST]
+    check.server.isolated = [uid(6), FIRST]
     check.server.fault = refusing("PATCH", uid(6))
 
     _, failed = written(check)
@@ -495,19 +495,19 @@ def test_an_island_that_cannot_be_written_gets_one_try():
     assert (list(failed), check.server.patched().count(uid(6))) == ([uid(6)], 1)
 
 
-def test_the_node_that_began_an_island_is_written_first(monkeypatch):
+def test_the_node_that_began_an_isolated_component_is_written_first(monkeypatch):
     monkeypatch.setattr("weaviate._gaps.index_repair._REPAIRS_AT_ONCE", 1)
     check = with_graph()
-    check.server.island = [uid(6), FIRST]
+    check.server.isolated = [uid(6), FIRST]
 
     written(check)
 
     assert check.server.patched()[:4] == [uid(6), uid(6), FIRST, FIRST]
 
 
-def test_an_island_is_not_probed_again_while_its_vectors_are_queued():
+def test_an_isolated_component_is_not_probed_again_while_its_vectors_are_queued():
     check = with_graph()
-    check.server.island = [uid(6), FIRST]
+    check.server.isolated = [uid(6), FIRST]
     check.server.queue = lambda: len(check.patches())
 
     with pytest.raises(QueuedVectorsError):

@@ -233,25 +233,25 @@ def test_an_object_that_others_outrank_by_the_distance_dot_is_written_once_and_i
 
 @pytest.mark.stress
 @pytest.mark.each_commit
-def test_an_island_is_written_again_and_its_healthy_neighbors_are_not():
+def test_an_isolated_component_is_written_again_and_its_healthy_neighbors_are_not():
     server = damaged(38, 39)
-    server.island = uids(37, 5, 6)
-    server.shore.update(uids(21, 22, 39))
+    server.isolated = uids(37, 5, 6)
+    server.near_isolated.update(uids(21, 22, 39))
 
     assert repair(server) == uids(5, 6, 37, 38, 39)
-    assert (server.island, server.unlinked, server.gaps) == ([], set(), set())
+    assert (server.isolated, server.unlinked, server.gaps) == ([], set(), set())
 
 
 @pytest.mark.stress
 @pytest.mark.each_commit
 @pytest.mark.parametrize("gaps", [(), (39,)])
-def test_an_island_is_not_taken_for_the_graph_if_the_first_searches_end_on_it(gaps):
+def test_an_isolated_component_is_not_taken_for_the_graph_if_the_first_searches_end_on_it(gaps):
     server = damaged(*gaps)
-    server.island = uids(37)
-    server.shore.update(uids(*range(5), *range(20, 30), 39))
+    server.isolated = uids(37)
+    server.near_isolated.update(uids(*range(5), *range(20, 30), 39))
 
     assert repair(server) == uids(37, *gaps)
-    assert (server.island, server.unlinked, server.gaps) == ([], set(), set())
+    assert (server.isolated, server.unlinked, server.gaps) == ([], set(), set())
 
 
 @pytest.mark.stress
@@ -266,9 +266,9 @@ def test_a_node_that_only_its_own_vector_leads_to_is_written_again(gaps):
 
 @pytest.mark.stress
 @pytest.mark.each_commit
-def test_an_island_that_stays_is_reported():
+def test_an_isolated_component_that_stays_is_reported():
     server = damaged(39)
-    server.island = uids(37, 5)
+    server.isolated = uids(37, 5)
     server.heals = False
 
     with pytest.raises(WeaviateBaseError, match=r"3 objects could not be repaired.*Rebuild the index"):
@@ -305,12 +305,12 @@ def test_in_a_large_class_a_node_that_no_probe_reaches_gets_no_write_without_a_s
 
 @pytest.mark.stress
 @pytest.mark.each_commit
-def test_objects_with_equal_vectors_are_no_island():
+def test_objects_with_equal_vectors_are_no_isolated_component():
     server = with_twins(5)
     server.gaps.add(uid(39))
-    server.island = uids(0, 1, 2, 3)
+    server.isolated = uids(0, 1, 2, 3)
     server.unlinked.add(uid(4))
-    server.shore.add(uid(4))
+    server.near_isolated.add(uid(4))
 
     assert repair(server) == uids(39)
 

@@ -1,4 +1,4 @@
-"""The rule for an ascending sort by a number or date: the objects without a value come last, as in a descending one.
+"""Puts the objects without a value last in an ascending sort by a number or date, as a descending sort does.
 
 The server has no such order. It puts these objects first, or leaves them out: `sort_bounds.py` explains when.
 """
@@ -40,7 +40,7 @@ from weaviate.types import JsonObject
 type _Flow[T] = Generator[FlowStep | StagedQuery | ClassRequest, Any, T]
 
 _ROWS_TO_SKIP = 100
-"""Reading up to this many whole rows that are not on the page costs less than a request for the page's objects."""
+"""The highest offset for which the client reads and drops the earlier rows, which costs less than another request."""
 
 
 class AscendingSort(Workaround):
@@ -130,7 +130,10 @@ class AscendingSearch(Workaround):
 
 
 class _Page:
-    """One page of a list that ascends by the property `name`. `definition` is {} if the class can't be read."""
+    """Reads one page of a list that is sorted by the property `name`, ascending and with missing values last.
+
+    `definition` is that of the class, or {} if it can't be read.
+    """
 
     def __init__(self, request: ClassRequest, name: str, definition: JsonObject, server: LookUps) -> None:
         self._request = request
@@ -158,7 +161,10 @@ class _Page:
         return rows
 
     def _rest(self, shown: ClassRequest, number: int) -> _Flow[tuple[Rows, bool]]:
-        """Return the page's rows after the `number` rows with a value, and True if that number has changed."""
+        """Return the rows without a value that end the page, and True if a write has shifted them meanwhile.
+
+        `number` is how many objects had a value in the previous response.
+        """
         offset = self._request.offset
         start = number - 1 if number > offset else offset  # the last value shows that both responses agree
         # Without any value, the direction only matters to integers that GraphQL hides.
@@ -168,7 +174,10 @@ class _Page:
         return rest[: self._end - max(offset, number)], len(rows) - len(rest) != int(number > offset)
 
     def objects(self, uuids: list[str]) -> WorkaroundFlow:
-        """Return the rows that the user has selected for the uuids of the page. A model runs only here."""
+        """Read the objects of the page by their `uuids`, with the fields that the user has selected.
+
+        Only this request runs a generative or reranker model, so that the model sees no other objects.
+        """
         if not uuids:
             return []
         request = self._request
@@ -181,9 +190,10 @@ class _Page:
         return selection.joined([{"id": uuid} for uuid in uuids], objects)
 
     def _in_steady_order(self, request: ClassRequest) -> StageFlow[ClassRequest]:
-        """Return a request whose ties have one order, whether the server reads the index or the objects.
+        """Return the request, with `_id` as its last sort key if ties could otherwise change their order between pages.
 
-        With a filter, that is the order of the writes. Without one, the objects are in the order of their uuids.
+        With a filter, ties are in the order of their writes, whether the server reads the index or the objects. Without
+        one, it reads the objects in the order of their uuids.
         """
         if self._server.connection.apis.is_local_mode:  # which would warn that a server may read the index
             request = request.changed(sort=without_index(request.own_keys))
@@ -201,7 +211,7 @@ class _Page:
         return (yield from _may_filter(self._request, self._definition, server))
 
     def _first_request(self, request: ClassRequest) -> StageFlow[ClassRequest]:
-        """Return the request for the lowest values. If the list has no filter, one keeps its ties in order."""
+        """Return the request for the objects with the lowest values, with a filter if that keeps ties in order."""
         server = self._server
         if request.where is not None or not (yield from self._reads_index_with_filter()):
             return request
@@ -224,7 +234,11 @@ class _Page:
         return filtered(request, has_any_value(self._name, sorted_by.data_type), self._definition)
 
     def _lowest(self, shown: ClassRequest, most_rows: int | None) -> _Flow[Rows | None]:
-        """Return the rows that have a value, from the first one to the end of the page. `rows` explains None."""
+        """Return the rows that have a value, from the start of the list to the end of the page.
+
+        The server may put objects without a value first, so the limit grows until there are enough rows. Return None if
+        that would need more than `most_rows` rows.
+        """
         request = yield from self._first_request(shown)
         # The server drops expired objects from a response, so that only a second one shows where the values end.
         may_drop = not self._definition or bool(expiry_filter(self._definition))
@@ -252,17 +266,20 @@ class _Page:
         return None
 
     def _next_size(self, size: int, number: int, with_value: int) -> int:
-        """Return the limit to try after one of `size` has brought `number` rows."""
+        """Return the next limit to try, after the limit `size` gave `number` rows, `with_value` of them with a value."""
         if with_value or number < size:
             return self._end + 2 * (size - with_value)
         return max(10 * size, FEW)
 
     def _first_rows(self, request: ClassRequest, size: int) -> WorkaroundFlow:
-        """Send a request that may lack the objects without a value, so that no later workaround brings them back."""
+        """Return the first `size` rows of a request as the server sorts them, even if it omits objects without a value.
+
+        The property is marked as required, so that no later workaround adds those objects.
+        """
         return rows_of(replace(request.changed(offset=0, limit=size), required=request.required | {self._name}))
 
     def _from_first_value(self, request: ClassRequest, rows: Rows) -> Rows:
-        """Return the rows without those that came first for lack of a number or date."""
+        """Return the rows without the leading ones that have no value for the sorted number or date."""
         if not request.may_lack(self._name):
             return rows
         found = list(dropwhile(lambda row: _value(request, row, self._name) is None, rows))
@@ -270,9 +287,11 @@ class _Page:
         return rows if is_other_type else _with_profile(request, rows, found)
 
     def _lowest_of_parts(self, request: ClassRequest, size: int) -> WorkaroundFlow:
-        """Return what `_lowest` does, if no index finds the values and no response reaches past the missing ones.
+        """Return the rows with the lowest values, up to the end of the page, by listing the whole class with a cursor.
 
-        A cursor lists the objects in parts. The server sorts those that have a value, with the lowest ones so far.
+        This is the last resort, if the property has no index and the objects without a value fill the largest response.
+        For each part of the cursor, the server sorts the objects that have a value together with the lowest ones so
+        far.
         """
         yield from _require_filters(self._request, self._definition, self._server)
         yield from self._server.warn_if_slow(f"A filterable index on {self._name} makes it fast.", request.where)
@@ -288,7 +307,10 @@ class _Page:
 
 
 def _definition_if_sorted_last(name: str, server: LookUps) -> StageFlow[JsonObject | None]:
-    """Return the class definition, or {} if it can't be read. Return None if a property is no number or date."""
+    """Return the class definition if the property `name` is a number or date, whose missing values sort last.
+
+    Return None for any other property, and {} if the class can't be read.
+    """
     definition = yield from server.definition_if_known(name, fresh=server.query.is_paid())
     if definition:
         return definition if IndexedProperty.in_class(name, definition) else None
@@ -304,7 +326,7 @@ def _default_limit(request: ClassRequest, server: LookUps) -> StageFlow[int]:
 
 
 def _may_filter(request: ClassRequest, definition: JsonObject, server: LookUps) -> StageFlow[bool]:
-    """Return True if the key may use a filter. One that may not read the class can't."""
+    """Return True if the API key may use a filter. That needs the permission to read the class."""
     return request.where is not None or (bool(definition) and (yield from server.may_filter()))
 
 
@@ -331,7 +353,7 @@ def _missing_last(request: ClassRequest, name: str) -> WorkaroundFlow:
 
 
 def _with_profile(request: ClassRequest, response: Rows, page: Rows) -> Rows:
-    """Return a page whose first row has the profile of the query, which the first row of a response has brought."""
+    """Return `page`, with the query's profile moved to its first row from the first row of the server's `response`."""
     for additional, profile in request.nested({"queryProfile"}):
         if page and page[0] is not response[0]:
             found = section(response[0], additional.key).get(profile.key)

@@ -19,7 +19,7 @@ from weaviate._core.definitions import (
     without_dropped_vectors,
 )
 from weaviate._core.objects import ObjectContent, vector_fields, vectors_of, writable_vectors
-from weaviate._gaps.index_gaps import CHECK_ERRORS, ON_ISLAND, IndexGaps, checking_connection, repair_call
+from weaviate._gaps.index_gaps import CHECK_ERRORS, ISOLATED, IndexGaps, checking_connection, repair_call
 from weaviate._gaps.index_nudges import harm_of_nudge, nudged
 from weaviate._server.catalog import visible_class
 from weaviate._server.objects import has_content
@@ -41,7 +41,7 @@ _RETRIES = 2
 _SHRINK_AFTER_TIMEOUT = 4
 
 _CHANGED = "a vector index lacks it, and it is no longer stored as it was sent"
-_BESIDE_ISLAND = "it is stored, but vector searches miss it. An earlier cut has hit other objects too"
+_BESIDE_ISOLATED = "it is stored, but vector searches miss it. An earlier cut has hit other objects too"
 
 
 class RowRewrites:
@@ -106,25 +106,25 @@ class RowRewrites:
         names = {name for row in rows.values() for name in vectors_of(row)}
         if harm := harm_of_nudge(definition, names, self._connection.apis.release):
             return (yield from _failures_for_gaps(rows, gaps, f"it is stored, but a vector index lacks it. {harm}"))
-        if any(item.follows_gap for item in rows) and (left := (yield from self._beside_other_island(rows, gaps))):
+        if any(item.follows_gap for item in rows) and (left := (yield from self._beside_other_component(rows, gaps))):
             return left
         return (yield from self._write_and_probe(rows, gaps))
 
-    def _beside_other_island(self, rows: Collection[Item], gaps: IndexGaps) -> Flow[dict[Item, str]]:
-        """Return failures for the missing rows, if an earlier run has left an island with objects of other requests.
+    def _beside_other_component(self, rows: Collection[Item], gaps: IndexGaps) -> Flow[dict[Item, str]]:
+        """Return failures for the missing rows, if an earlier run has isolated part of the graph with other objects.
 
-        Only `repair_index` may write those. Rows that are written anew would join the island, and would close the gaps
-        by which `repair_index` finds it.
+        Only `repair_index` may write the objects of other requests. Rows that are written anew would join that isolated
+        component, and would close the gaps by which `repair_index` finds it.
         """
         uuids = [item.uuid for item in rows]
         try:
-            stranded = yield from gaps.stranded(uuids)
-            if stranded.issubset(uuids):
+            isolated = yield from gaps.isolated(uuids)
+            if isolated.issubset(uuids):
                 return {}
-            missing = stranded.union((yield from gaps.find(uuids, were_cut=True)))
+            missing = isolated.union((yield from gaps.find(uuids, were_cut=True)))
         except CHECK_ERRORS:  # a key that may not search, or queued vectors
             return {}
-        return {item: f"{_BESIDE_ISLAND}: {_advice(item)}" for item in rows if item.uuid in missing}
+        return {item: f"{_BESIDE_ISOLATED}: {_advice(item)}" for item in rows if item.uuid in missing}
 
     def _read_class(self, name: str) -> Flow[JsonObject | None]:
         """Return a class, or None if it can't be read. Rows with their own vectors do without it."""
@@ -159,17 +159,17 @@ class RowRewrites:
     def _write_and_probe(self, rows: dict[Item, JsonObject], gaps: IndexGaps) -> Flow[dict[Item, str]]:
         """Write rows anew, and once more those that have lost their links among the many nodes that were just deleted.
 
-        A healthy graph has some nodes that no search reaches too, so these don't fail. A row that has joined an island
-        does. Writing it again would not help, because the island is as near as before.
+        A healthy graph has some nodes that no search reaches too, so these don't fail. A row that has joined an
+        isolated component does. Writing it again would not help, because the component is as near as before.
         """
         if not rows:
             return {}
         failed = yield from self._write_twice(rows)
         try:
-            missed, stranded = yield from gaps.probe([item.uuid for item in rows])
+            missed, isolated = yield from gaps.probe([item.uuid for item in rows])
         except CHECK_ERRORS:  # a key that only writes, or queued vectors
             return failed
-        failed = {item: ON_ISLAND for item in rows if item.uuid in stranded} | failed
+        failed = {item: ISOLATED for item in rows if item.uuid in isolated} | failed
         if again := {item: row for item, row in rows.items() if item.uuid in missed and item not in failed}:
             failed |= yield from self._write_twice(again)
         return failed
