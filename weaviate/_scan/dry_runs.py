@@ -111,7 +111,7 @@ def try_dry_run(connection: BaseConnection, message: JsonObject) -> Flow[tuple[F
 
 
 def deletion_limit(connection: BaseConnection, name: str, tenant: str | None) -> Flow[tuple[Fallback, int | None]]:
-    """Return a `Fallback`, and the most objects that the server deletes in one request, or None if it does not say.
+    """Look up the most objects that the server deletes in one request. Return a `Fallback`, and that limit or None.
 
     Without the leader, a node names that setting only in the error for a search with a higher limit. It is cached.
     """

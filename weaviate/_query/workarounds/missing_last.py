@@ -266,7 +266,7 @@ class _Page:
         return None
 
     def _next_size(self, size: int, number: int, with_value: int) -> int:
-        """Return the next limit to try, after the limit `size` gave `number` rows, `with_value` of them with a value."""
+        """Return the next limit to try. The limit `size` gave `number` rows, of which `with_value` had a value."""
         if with_value or number < size:
             return self._end + 2 * (size - with_value)
         return max(10 * size, FEW)
