@@ -48,6 +48,7 @@ from weaviate.migration.steps.class_replacement import ClassReplacement
 from weaviate.migration.steps.kept_class import KeptClassWait
 from weaviate.migration.steps.late_writes import UnansweredWrites, while_owner
 from weaviate.migration.steps.old_checkpoints import take_over_and_upgrade
+from weaviate.migration.steps.replacement_states import State
 from weaviate.migration.steps.vector_drops import DropWait, drop_vectors, vectors_to_drop
 from weaviate.types import printable
 from weaviate.warnings import Warnings
@@ -271,7 +272,7 @@ class _Execution:
             yield from patience.retry_any_error(partial(self._take_over, plan))
         switched = [plan for plan in plans if plan.is_switched]
         for plan in switched:  # these classes may be unavailable, so finish them first
-            yield from patience.retry_any_error(self._unfinished[plan.name].finish_switch)
+            yield from patience.retry_any_error(partial(self._unfinished[plan.name].switch, is_source_gone=True))
         yield from self._clean_up(switched)
         if any(self._needs_new_plan(plan) for plan in switched):
             return list(self._wanted.values())
@@ -335,7 +336,7 @@ class _Execution:
                 yield from patience.retry_any_error(each.look_for_writers)
             else:
                 yield from patience.retry_any_error(each.release)
-                LOG.info("Copied and checked. %s", each.describe_condition())
+                LOG.info("Copied and checked. %s", each.describe(with_dropped_vectors=False))
                 each.log_dropped_vectors()
         if self._options.switch:
             yield from patience.retry_any_error(self._switch)
@@ -351,10 +352,10 @@ class _Execution:
         Interrupted switches are finished first. After a server error, the classes that are not switched yet are made
         writable again while the caller waits to retry.
         """
-        in_use = [each for each in self._unfinished.values() if each.is_in_use]
+        in_use = [each for each in self._unfinished.values() if each.state.is_in_use]
         try:
             for each in self._unfinished.values():
-                if not (each.is_in_use or each.is_switched):
+                if not (each.state.is_in_use or each.state is State.SWITCHED):
                     yield from each.switch()
             for each in in_use:
                 yield from each.freeze()

@@ -1,9 +1,6 @@
 """Tell the user which changes took effect before a run of `schema.apply` failed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING
 
 from weaviate._core.time_to_live import TimeToLive
 from weaviate._server.catalog import Inventory, read_inventory
@@ -12,9 +9,8 @@ from weaviate.exceptions import WeaviateBaseError
 from weaviate.migration.definitions.class_comparison import compare_class
 from weaviate.migration.definitions.wanted_schema import WantedClass
 from weaviate.migration.migration_plan import ClassPlan
-
-if TYPE_CHECKING:
-    from weaviate.migration.steps.class_replacement import ClassReplacement
+from weaviate.migration.steps.class_replacement import ClassReplacement
+from weaviate.migration.steps.replacement_states import State
 
 
 class RunOutcome:
@@ -52,11 +48,11 @@ class RunOutcome:
     def stop(self, unfinished: Mapping[str, ClassReplacement]) -> None:
         """Record the state in which an error leaves the classes that are being replaced."""
         for name, replacement in unfinished.items():
-            if state := replacement.describe():
-                self._states.append(state)
-            if replacement.is_switched:
+            if text := replacement.describe():
+                self._states.append(text)
+            if replacement.state is State.SWITCHED:
                 self.switched.add(name)
-            elif state and not replacement.is_in_use:
+            elif text and not replacement.state.is_in_use:
                 self._switching.add(name)
 
     def read_notes(self) -> Flow[list[str]]:

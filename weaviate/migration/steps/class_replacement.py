@@ -1,13 +1,13 @@
 """Replace a class with a changed class that has the same objects.
 
-The steps are `copy`, `freeze`, `switch` and `clean_up`. Each step is idempotent, and saves what it is about to do in
-the checkpoint first, so that a later run can resume after a crash.
+The steps are `create_copy`, `copy`, `freeze`, `switch` and `clean_up`. Each step is idempotent, and saves what it is
+about to do in the checkpoint first, so that a later run can resume after a crash. `replacement_states` has the states
+between the steps.
 """
 
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 from functools import partial
-from typing import Literal
 
 from weaviate._core.definitions import has_both_kinds, has_tenants, vectors_by_name
 from weaviate._core.hints import with_advice
@@ -17,7 +17,7 @@ from weaviate._core.terminal import progress_bar
 from weaviate._gaps.index_flush import find_lost_vectors, flush_indexes
 from weaviate._gaps.index_gaps import checks_indexes
 from weaviate._server import empty_rq, schema_calls
-from weaviate._server.catalog import find_class, read_inventory
+from weaviate._server.catalog import Inventory, find_class, read_inventory
 from weaviate._server.error_texts import is_half_stored, is_rejected_after_storing
 from weaviate._server.patience import Patience, may_be_restart, may_be_stored, may_pass
 from weaviate.connect.connection import BaseConnection
@@ -28,7 +28,6 @@ from weaviate.migration.checkpoints import (
     REFILL_MARK,
     SERVER_ERRORS,
     CheckpointKeeper,
-    CopyOrder,
     TakenOverError,
     has_checkpoint_class,
     has_shards,
@@ -52,6 +51,7 @@ from weaviate.migration.steps.class_refill import ClassRefill
 from weaviate.migration.steps.kept_class import KeptClassWait
 from weaviate.migration.steps.late_writes import while_owner
 from weaviate.migration.steps.name_switch import NameSwitch
+from weaviate.migration.steps.replacement_states import State, describe_state, resumed_state
 from weaviate.types import JsonObject
 
 _ROUNDS = 10
@@ -75,9 +75,6 @@ The time of one request is added, because these programs may be as far from the 
 NEW_CONNECTION_TRIPS = 3
 """The round trips of a request that has to connect first: TCP, TLS, and the request itself."""
 
-type _Condition = Literal["writable", "read-only", "switching", "incomplete", "complete", "unknown"]
-"""The state of the class as other programs see it, as far as the server has confirmed that state."""
-
 
 class ClassReplacement:
     """Runs the steps that replace one class, following the `CopyOrder` in its checkpoint.
@@ -96,7 +93,7 @@ class ClassReplacement:
         blockers: Collection[str],
     ) -> None:
         self.order = keeper.state.order
-        self.is_switched = False
+        self.state = resumed_state(keeper.state, is_source_in_use=True)  # `switch` or `stop` finds out if it is gone
         self._switched_at = 0.0
         self._checked_outages = connection.outages.count
         self._started = connection.clock()
@@ -119,16 +116,10 @@ class ClassReplacement:
         self._switch = NameSwitch(keeper, self._gate, self._replicas, version, plan.round_trip)
         self._watch_seconds = _WATCH_SECONDS + NEW_CONNECTION_TRIPS * plan.round_trip
         self._watches = "writers" not in options.accept and not connection.is_in_process
-        self._condition: _Condition = "read-only" if keeper.state.is_read_only else "writable"
         # Tenants keep their names in a refill, so a late request for a shard of the source reaches the new class.
         self._reuses_shards = self.order.successor == self.order.source and has_tenants(self.order.definition)
         was_freezing = keeper.state.is_read_only and keeper.state.phase == "copy"
         self._may_freeze_late = self._reuses_shards and was_freezing and not connection.is_in_process
-
-    @property
-    def is_in_use(self) -> bool:
-        """True while programs still use the source, which is until the switch begins."""
-        return self._condition in {"writable", "read-only"}
 
     @property
     def half_stored(self) -> dict[tuple[str | None, str], str]:
@@ -154,6 +145,47 @@ class ClassReplacement:
         found = inventory.classes.get(self.order.name)
         if found is not None and not self.order.is_refilled(found):
             yield from self._keeper.save(keeps_source=True)
+
+    def create_copy(self, wanted: JsonObject) -> Flow[None]:
+        """Create the class for the copy unless it exists, and check that the switch will be possible.
+
+        The copy is the new class that receives the objects. If the server rejects or ignores part of the definition of
+        a new copy, the copy and the checkpoint are deleted.
+        """
+        order = self.order
+        inventory = yield from read_inventory(self._version)
+        was_half_created = yield from delete_if_half_created(order.copy, inventory)
+        is_new = was_half_created or order.copy not in inventory.classes
+        if is_new and not (yield from is_source_in_use(self._keeper.state, inventory)):
+            yield from self._gate.delete_checkpoint()
+            self.state = State.ABANDONED
+            raise MigrationError(f"{order.source} was replaced after the plan: apply the schema again")
+        definition = order.marked(order.definition)
+        try:
+            if is_new:
+                yield from self._keeper.check()
+                yield from schema_calls.create_class(definition)
+            inventory = yield from read_inventory(self._version)
+            stored = self._gate.own_copy(inventory)
+            uncompressed = without_default_compression(definition, stored)
+            if uncompressed != definition:
+                yield from self._gate.discard_copy()
+                yield from schema_calls.create_class(uncompressed)
+            may_resume = not is_new and (yield from _may_be_adding_vectors(stored))
+            yield from schema_calls.add_vectors(order.copy, definition, may_resume=may_resume)
+            if not is_new:  # the settings of the source may have changed since the last run
+                yield from change_by_calls(definition, self._version)
+            yield from check_settings(wanted, order.copy, self._version)
+            yield from self._switch.rehearse()
+            copy = yield from self._gate.check_classes()
+            if order.refills and order.name != order.source:  # find the limit of collections before objects are copied
+                with suppress(UnexpectedStatusCodeException):  # the switch checks again, and outlasts an outage
+                    yield from refill_checks.check_creation(self._keeper.state, copy)
+        except (UnexpectedStatusCodeException, MigrationError) as error:
+            is_outage = may_pass(error) or may_be_restart(error) or getattr(error, "status_code", None) == 404
+            if is_new and not is_outage:
+                yield from self.discard()
+            raise
 
     def copy(self) -> Flow[None]:
         """Copy the objects while the source stays writable.
@@ -244,25 +276,72 @@ class ClassReplacement:
                 yield from self._replicas.repair(self.order.source_definition)
         raise self._unstable_source_error()
 
-    def switch(self) -> Flow[None]:
-        """Take the read-only source out of use, and give its name to the class with the new definition.
+    def switch(self, *, is_source_gone: bool = False) -> Flow[None]:
+        """Take the frozen source out of use, and give its name to the class with the new definition.
 
-        The name becomes an alias of the copy, the new class that has received the objects. If the order has `refills`,
-        the name becomes a new class instead, which is filled from the copy. After an error, calling this method again
-        resumes the switch.
+        The name becomes an alias of the copy, or a new class that is refilled from the copy. After an error, calling
+        this method again resumes the switch. `is_source_gone` is True if an interrupted run has begun the switch, and
+        has taken the source out of use.
         """
-        if self.is_in_use or (self._condition == "switching" and (yield from self._is_source_in_use())):
-            copy = yield from self._pass_gate()
-            condition = self._condition
-            self._condition = "switching"
-            try:
-                yield from self._switch.begin(copy)
-            except UnexpectedStatusCodeException as error:
-                # After a 5xx status, the server may still delete the class. The class must then stay read-only,
-                # because any later write would be deleted with it.
-                self._condition = condition if error.status_code < 500 else "switching"
-                raise
-        yield from self.finish_switch()
+        try:
+            if is_source_gone or not (self.state.is_in_use or self.state is State.SWITCHING):
+                self.state = yield from self._resume()
+            while self.state is not State.SWITCHED:
+                self.state = yield from self._step()
+        except SurvivorError:
+            self.state = State.REFILLING
+            raise
+        finally:
+            is_refill_restarted = self.order.refills and self._keeper.state.phase == "switch"
+            if is_refill_restarted and self.state.is_complete:
+                self.state = State.RESET
+
+    def _step(self) -> Flow[State]:
+        """Do the work of the current state of a switch, and return the state that follows."""
+        match self.state:
+            case State.WRITABLE | State.READ_ONLY:
+                yield from self._begin_switch()
+                return (yield from self._resume())
+            case State.SWITCHING:
+                if (yield from self._is_source_in_use()):  # the unconfirmed request has had no effect so far
+                    yield from self._begin_switch()
+                return (yield from self._resume())
+            case State.NAMING:
+                yield from self._switch.finish()
+                return State.REFILLING if self.order.refills else State.COMPLETE
+            case State.REFILLING:
+                yield from self._refill()
+                return State.COMPLETE
+            case State.RECHECKING:
+                yield from self._recheck_refill()
+                return State.COMPLETE
+            case State.COMPLETE:
+                yield from self._keeper.save(phase="clean up", is_source_gone=True)
+                yield from self._restore_description()
+                self._switched_at = self._connection.clock()
+                return State.SWITCHED
+            case State.SWITCHED | State.RESET | State.ABANDONED:
+                raise AssertionError(f"{self.state} has no step")
+
+    def _resume(self) -> Flow[State]:
+        """Return the state in which the switch continues once the source is out of use, according to the checkpoint."""
+        self.state = resumed_state(self._keeper.state, is_source_in_use=False)  # for the message of an error
+        yield from self._mirror.survivors.resume()  # may restart the refill
+        return resumed_state(self._keeper.state, is_source_in_use=False)
+
+    def _begin_switch(self) -> Flow[None]:
+        """Check that the copy is still verified, then delete the source or move its alias."""
+        copy = yield from self._pass_gate()
+        before = self.state
+        self.state = State.SWITCHING
+        try:
+            yield from self._switch.begin(copy)
+        except UnexpectedStatusCodeException as error:
+            # After a 5xx status, the server may still delete the class. The class must then stay read-only, because
+            # any later write would be deleted with it.
+            if error.status_code < 500:
+                self.state = before
+            raise
 
     def _pass_gate(self) -> Flow[JsonObject]:
         """Record the switch in the checkpoint, check that the copy is still verified, and return the copy's definition.
@@ -274,7 +353,7 @@ class ClassReplacement:
             copy = yield from self._gate.check_classes()
             if not self.order.refills:  # a crash must lose no vector once the only other class with the objects goes
                 yield from self._flush(copy, self._mirror.copied)
-            if self.order.refills and self.is_in_use:
+            if self.order.refills and self.state.is_in_use:
                 yield from refill_checks.check_targets(self.order, copy, self._version)
                 yield from refill_checks.check_creation(self._keeper.state, copy)
                 if empty_rq.rq_vectors(copy) or shard_states.sq_vectors(copy):
@@ -290,29 +369,6 @@ class ClassReplacement:
             yield from self._keeper.save(phase="copy")
             yield from self.freeze()
         raise self._unstable_source_error()
-
-    def finish_switch(self) -> Flow[None]:
-        """Complete a switch whose source is out of use, so that the name leads to the class with the new definition.
-
-        If the order has `refills`, this method also fills the recreated class from the copy, the temporary class that
-        holds the objects.
-        """
-        self._condition = "complete" if self._keeper.state.phase == "clean up" else "incomplete"
-        try:
-            yield from self._mirror.survivors.resume()
-            if self._keeper.state.phase == "switch":
-                self._condition = "incomplete"
-                yield from self._switch.finish()
-            if self.order.refills:
-                yield from self._refill()
-        except SurvivorError:
-            self._condition = "incomplete"
-            raise
-        self._condition = "complete"
-        yield from self._keeper.save(phase="clean up", is_source_gone=True)
-        yield from self._restore_description()
-        self.is_switched = True
-        self._switched_at = self._connection.clock()
 
     def begin_wait(self) -> Flow[KeptClassWait]:
         """Return the wait that must be over before `clean_up`, which makes a kept class writable.
@@ -399,7 +455,7 @@ class ClassReplacement:
         yield from self._gate.discard_copy()
         yield from self.release()
         yield from self._gate.delete_checkpoint()
-        self._condition = "unknown"
+        self.state = State.ABANDONED
 
     def stop(self) -> Flow[None]:
         """Restore the statuses of the source after an error or Ctrl-C, unless the switch has begun.
@@ -407,7 +463,7 @@ class ClassReplacement:
         Raises the server's error if statuses remain to be restored, so that the caller can retry. Raises
         `TakenOverError` if another run owns the migration.
         """
-        if not self.is_in_use:
+        if not self.state.is_in_use:
             return
         try:
             with suppress(*SERVER_ERRORS):  # the node with the checkpoint may be down
@@ -415,10 +471,10 @@ class ClassReplacement:
             if (yield from self._is_source_in_use()):
                 yield from while_owner(self.release(), self.check_owner)
             else:
-                self._condition = "unknown" if self._keeper.state.phase == "copy" else "incomplete"
+                self.state = State.ABANDONED if self._keeper.state.phase == "copy" else State.NAMING
         except TakenOverError:
-            has_frozen = self._reuses_shards and self._condition == "read-only"
-            self._condition = "unknown"
+            has_frozen = self._reuses_shards and self.state is State.READ_ONLY
+            self.state = State.ABANDONED
             with suppress(*SERVER_ERRORS):
                 inventory = yield from read_inventory(self._version)
                 if not has_checkpoint_class(self._keeper.name, inventory):
@@ -428,29 +484,22 @@ class ClassReplacement:
                     yield from self._gate.delete_late_copy()
             raise
         except SERVER_ERRORS:
-            if self._condition == "read-only":
+            if self.state is State.READ_ONLY:
                 # Setting the status works even if the nodes with the checkpoint or the shards are down.
                 yield from self._set_shards("READY")
-                self._condition = "writable"
+                self.state = State.WRITABLE
             if self._keeper.state.inactive_tenants:
                 raise
 
-    def describe(self) -> str:
+    def describe(self, *, with_dropped_vectors: bool = True) -> str:
         """Return a message for the user that says in which state the run leaves the class, and what to do next."""
-        text = self.describe_condition()
-        if self.is_in_use and (dropped := self._dropped.describe()):
-            text += f" {dropped}"
-        return text
-
-    def describe_condition(self) -> str:
-        """Return the message of `describe` without the sentences that `log_dropped_vectors` logs."""
-        state = self._keeper.state
-        is_reset = self._condition == "complete" and self.order.refills and state.phase == "switch"
-        text = _condition_text("incomplete" if is_reset else self._condition, self.order)
-        if self._condition == "complete" and self._keeps_old_class:
+        text = describe_state(self.state, self.order)
+        if (self.state.is_complete or self.state is State.RESET) and self._keeps_old_class:
             text += f" The kept class {self.order.source} may be read-only until then."
-        if text and state.inactive_tenants:
+        if text and self._keeper.state.inactive_tenants:
             text += " Tenants that were inactive are active until then."
+        if with_dropped_vectors and self.state.is_in_use and (dropped := self._dropped.describe()):
+            text += f" {dropped}"
         return text
 
     def log_dropped_vectors(self, *, is_kept: bool = False) -> None:
@@ -463,57 +512,16 @@ class ClassReplacement:
         inventory = yield from read_inventory(self._version)
         return (yield from is_source_in_use(state, inventory))
 
-    def create_copy(self, wanted: JsonObject) -> Flow[None]:
-        """Create the class for the copy unless it exists, and check that the switch will be possible.
-
-        The copy is the new class that receives the objects. If the server rejects or ignores part of the definition of
-        a new copy, the copy and the checkpoint are deleted.
-        """
-        order = self.order
-        inventory = yield from read_inventory(self._version)
-        was_half_created = yield from delete_if_half_created(order.copy, inventory)
-        is_new = was_half_created or order.copy not in inventory.classes
-        if is_new and not (yield from is_source_in_use(self._keeper.state, inventory)):
-            yield from self._gate.delete_checkpoint()
-            self._condition = "unknown"
-            raise MigrationError(f"{order.source} was replaced after the plan: apply the schema again")
-        definition = order.marked(order.definition)
-        try:
-            if is_new:
-                yield from self._keeper.check()
-                yield from schema_calls.create_class(definition)
-            inventory = yield from read_inventory(self._version)
-            stored = self._gate.own_copy(inventory)
-            uncompressed = without_default_compression(definition, stored)
-            if uncompressed != definition:
-                yield from self._gate.discard_copy()
-                yield from schema_calls.create_class(uncompressed)
-            may_resume = not is_new and (yield from _may_be_adding_vectors(stored))
-            yield from schema_calls.add_vectors(order.copy, definition, may_resume=may_resume)
-            if not is_new:  # the settings of the source may have changed since the last run
-                yield from change_by_calls(definition, self._version)
-            yield from check_settings(wanted, order.copy, self._version)
-            yield from self._switch.rehearse()
-            copy = yield from self._gate.check_classes()
-            if order.refills and order.name != order.source:  # find the limit of collections before objects are copied
-                with suppress(UnexpectedStatusCodeException):  # the switch checks again, and outlasts an outage
-                    yield from refill_checks.check_creation(self._keeper.state, copy)
-        except (UnexpectedStatusCodeException, MigrationError) as error:
-            is_outage = may_pass(error) or may_be_restart(error) or getattr(error, "status_code", None) == 404
-            if is_new and not is_outage:
-                yield from self.discard()
-            raise
-
     def _block_writes(self) -> Flow[None]:
         if not self._keeper.state.is_read_only:
             yield from self._mirror.follow_schema()
             shards = yield from schema_calls.read_shards(self.order.source)
             read_only = [name for name, status in shards.items() if status == "READONLY"]
             yield from self._keeper.save(is_read_only=True, read_only_shards=read_only)
-        elif self._condition == "writable":  # the last save of the checkpoint may have failed in an outage
+        elif self.state is State.WRITABLE:  # the last save of the checkpoint may have failed in an outage
             yield from self._keeper.save()
-        if self._condition == "writable":
-            self._condition = "read-only"
+        if self.state is State.WRITABLE:
+            self.state = State.READ_ONLY
         try:
             yield from self._dropped.watch(self._set_shards("READONLY"))
         except SERVER_ERRORS as error:
@@ -524,7 +532,7 @@ class ClassReplacement:
         if self._keeper.state.is_read_only:
             yield from self._keeper.save(phase="copy")
             yield from self._set_shards("READY")
-            self._condition = "writable"
+            self.state = State.WRITABLE
             yield from self._keeper.save(is_read_only=False)
 
     def _set_shards(self, status: str) -> Flow[None]:
@@ -547,40 +555,64 @@ class ClassReplacement:
         )
 
     def _refill(self) -> Flow[None]:
-        state = self._keeper.state
+        """Fill the recreated class from the copy, start its compression, and compare the two classes."""
+        order = self.order
+        inventory = yield from self._undo_late_freeze()
+        copy = self._gate.own_copy(inventory)
+        refill = yield from self._resume_refill(copy)
+        with self._bar(f"{order.name}: refill") as advance:
+            yield from refill.run(advance)
+        yield from start_rq(order.definition, order.name, self._version, self._blockers, is_in_use=True)
+        if self._keeper.state.format >= LASTING_MARK_FORMAT:  # otherwise `_restore_description` starts the training
+            yield from shard_states.start_new_compression(order.source_definition, copy | {"class": order.name})
+        self.state = State.COMPLETE  # programs find all objects while the classes are compared
+        yield from self._compare_and_flush(refill, copy)
+
+    def _recheck_refill(self) -> Flow[None]:
+        """Compare a class that an earlier attempt has refilled with its copy, if that copy may still be deleted."""
+        order = self.order
+        checkpoint = self._keeper.state
+        inventory = yield from self._undo_late_freeze()
+        if not order.is_copy(inventory.classes.get(order.copy)):
+            return
+        copy = inventory.classes[order.copy]
+        refill = yield from self._resume_refill(copy)
+        if order.name in inventory.classes and (checkpoint.doubt or checkpoint.keeps_copy):
+            yield from refill.look_for_survivors()
+            return
+        with self._bar(f"{order.name}: refill") as advance:
+            yield from refill.run(advance)
+        yield from self._compare_and_flush(refill, copy)
+
+    def _undo_late_freeze(self) -> Flow[Inventory]:
+        """Make the tenants of a refilled class writable, and return the server's classes.
+
+        A request that was to make a tenant of the source read-only may have landed late, and hit the new class.
+        """
+        checkpoint = self._keeper.state
         inventory = yield from read_inventory(self._version)
         yield from self._keeper.check_unless_recent()
-        exists = self.order.name in inventory.classes
-        if exists and self._reuses_shards and state.is_read_only and state.phase != "switch":
-            yield from self._set_shards("READY")  # a late request may have made a tenant read-only
-        if state.phase == "clean up" and not self.order.is_copy(inventory.classes.get(self.order.copy)):
-            return
-        copy = self._gate.own_copy(inventory)
+        has_its_tenants = self.order.name in inventory.classes and checkpoint.phase != "switch"
+        if has_its_tenants and self._reuses_shards and checkpoint.is_read_only:
+            yield from self._set_shards("READY")
+        return inventory
+
+    def _resume_refill(self, copy: JsonObject) -> Flow[ClassRefill]:
         survivors = self._mirror.survivors
         tally = self._gate.tally
         yield from tally.resume()
-        refill = ClassRefill(
+        return ClassRefill(
             self._connection, self._patience, self._keeper, copy, self._replicas, self._transfer, survivors, tally
         )
-        is_compared = state.phase == "clean up" and exists and (state.doubt or state.keeps_copy)
-        if is_compared:
-            yield from refill.look_for_survivors()
-            return
-        with self._bar(f"{self.order.name}: refill") as advance:
-            yield from refill.run(advance)
-        if state.phase != "clean up":
-            yield from start_rq(self.order.definition, self.order.name, self._version, self._blockers, is_in_use=True)
-            if state.format >= LASTING_MARK_FORMAT:  # otherwise the update of the description starts the training
-                refilled = copy | {"class": self.order.name}
-                yield from shard_states.start_new_compression(self.order.source_definition, refilled)
-        self._condition = "complete"
-        if self._watches:
-            yield Pause(self._watch_seconds)
-        yield from self._compare_and_flush(refill, copy)
 
     def _compare_and_flush(self, refill: ClassRefill, copy: JsonObject) -> Flow[None]:
-        """Save the refilled class's indexes from a crash of the server, before the copy goes. Check them after one."""
+        """Compare a refilled class with its copy, and flush its vector indexes to disk. Repeat both after an outage.
+
+        A crash of the server loses the vectors that are not flushed, and the copy is about to be deleted.
+        """
         connection = self._connection
+        if self._watches:
+            yield Pause(self._watch_seconds)
         for _ in range(_ROUNDS):
             outages = connection.outages.count
             yield from refill.compare(self._blockers, was_away=outages != self._checked_outages)
@@ -653,32 +685,6 @@ class ClassReplacement:
             yield from self._keeper.save(inactive_tenants=())
         else:
             yield from self._keeper.save(inactive_tenants=(), read_only_shards=(), is_read_only=False)
-
-
-def _condition_text(condition: _Condition, order: CopyOrder) -> str:
-    """Return the sentences that say in which state a run leaves a class, and what to do next. "unknown" has none."""
-    name = order.name
-    copy = order.copy
-    texts: dict[_Condition, str] = {
-        "writable": (
-            f"{name} has its old schema and takes writes. The copy {copy} stays for the next run, and requests "
-            "without a class name can reach it. Applying the old schema deletes it."
-        ),
-        "read-only": (
-            f"{name} has its old schema and all objects, but is still read-only. When the server works again, "
-            f"apply the schema again, or apply the old schema to give up and delete the copy {copy}."
-        ),
-        "switching": (
-            f"The server did not confirm the switch, so {name} may be read-only or missing. All objects are in "
-            f"{copy}: don't delete it, and apply the schema again."
-        ),
-        "incomplete": (
-            f"{name} may be missing or incomplete until the schema is applied again. All objects are in {copy}: "
-            "don't delete it."
-        ),
-        "complete": f"{name} has the new schema and takes writes: apply it again to check it and clean up.",
-    }
-    return texts.get(condition, "")
 
 
 def _may_be_adding_vectors(copy: JsonObject) -> Flow[bool]:
