@@ -11,10 +11,11 @@ If the server can't make a change in place, the class is replaced. The modules u
 * A *refill* is the switch without an alias: the class is deleted, created again, and filled from the copy.
 * The *successor* is the class that has the objects in the end: the copy, or the refilled class.
 * The *kept* class is the source after a switch with `keep_old`. See `kept_class`.
-* A *stray* class is a class that another program creates, usually by auto-schema, while the name is free.
+* A *conflicting* class is one that another program creates, usually by auto-schema, while the name is free. `gate`
+  calls it a stray class.
 * The *checkpoint* is the state of the migration. It is stored on the server, so that a later run can resume.
 * A *lease* lets one run at a time work on a checkpoint. See `run_lease`.
-* The *tally* counts what the verified copy holds, and what a refill reads from it. See `tally`.
+* The *tally* counts the objects of the verified copy, and those that a refill reads from it. See `tally`.
 * A *mark* is a word in a class definition that shows that a migration created the class. See `_core/marks.py`.
 """
 

@@ -95,7 +95,7 @@ def is_identified(definition: JsonObject, identity: Sequence[str] | None) -> Flo
 
 
 def absent_objects(access: ObjectAccess, uuids: Sequence[str]) -> Flow[list[str]]:
-    """Return the uuids for which a read by uuid finds no object. That read does not depend on the list.
+    """Read objects by uuid, and return the uuids of those that don't exist. A short list can't affect this read.
 
     A starting node finds no object at all. Only the first read checks for that, because the check asks every node.
     """
@@ -107,7 +107,10 @@ def absent_objects(access: ObjectAccess, uuids: Sequence[str]) -> Flow[list[str]
 
 
 def absent_tenants(name: str, tenants: Sequence[str]) -> Flow[list[str]]:
-    """Return the tenants that the server reports as missing when their objects are read, which every version does."""
+    """Return those of the tenants that the class `name` does not have.
+
+    Each tenant is asked for an object, because every server version then reports a missing tenant.
+    """
     absent: list[str] = []
     for tenant in tenants:
         response = yield operations.objects_list.build(after="", class_=name, limit=1, tenant=tenant)
@@ -119,7 +122,7 @@ def absent_tenants(name: str, tenants: Sequence[str]) -> Flow[list[str]]:
 def changed_since_plan(order: CopyOrder, source: JsonObject) -> str:
     """Describe how the source's definition has changed since the plan was made. Return "" if it is unchanged.
 
-    New properties are ignored, because they are added to the new class that receives the objects too.
+    New properties are ignored, because the migration adds them to the copy too.
     """
     changed = [each.text for each in mismatches(order.source_definition, source) if each.kind != "new property"]
     added = [f"{each.place} is new" for each in mismatches(source, order.source_definition) if each.kind == "unset"]
@@ -208,18 +211,18 @@ def is_late_copy(order: CopyOrder, inventory: Inventory, transfer: ObjectTransfe
         return False
     if not order.is_copy(copy) and "auto-schema" not in copy.get("description", ""):
         return False
-    converter = ObjectConverter(copy, refilled, stray_vectors(order, copy, refilled), {})
+    converter = ObjectConverter(copy, refilled, auto_schema_vectors(order, copy, refilled), {})
     return (yield from _is_contained(converter, transfer))
 
 
-def stray_vectors(order: CopyOrder, stray: JsonObject, copy: JsonObject) -> dict[str, str]:
+def auto_schema_vectors(order: CopyOrder, created: JsonObject, copy: JsonObject) -> dict[str, str]:
     """Return the vectors to copy from a class that auto-schema created, as a map from new name to old name.
 
     Auto-schema gives a class a single vector with the server's default name and vectorizer, so the names in the plan
     may not apply. That vector is not copied if both classes compute their vectors with a vectorizer.
     """
     kept = order.kept_vectors
-    found = vectors_by_name(stray)
+    found = vectors_by_name(created)
     wanted = vectors_by_name(copy)
     if len(kept) != 1 or len(found) != 1:
         return kept

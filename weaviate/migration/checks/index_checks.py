@@ -1,16 +1,14 @@
-"""Check the vector indexes of a migration's new class, for the objects whose write may have been cut off.
+"""Check that the vector indexes of a migration's new class have the objects whose write may have been cut off.
 
 These are the objects of a request that this run has seen fail, all that an earlier run has written, and all that were
 written before a restart of the server. They equal their originals even if an index lacks them. See
 `weaviate._gaps.index_gaps`.
 
-The copy is private, so it gets patches. A refilled class is in use, so it gets only whole objects, as from a batch.
+No program uses the copy yet, so it is repaired by patches. A refilled class is in use, so it is repaired only by
+writing whole objects, as a batch does.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
-from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import reference_targets
 from weaviate._core.objects import ObjectContent
@@ -21,14 +19,16 @@ from weaviate._server.patience import may_be_restart
 from weaviate.connect.base_connection import BaseConnection
 from weaviate.connect.flow import Flow
 from weaviate.exceptions import MigrationError, WeaviateBaseError, WeaviateConnectionError
+from weaviate.migration.objects.object_access import ObjectAccess
 from weaviate.migration.objects.object_transfer import ObjectTransfer
-
-if TYPE_CHECKING:
-    from weaviate.migration.objects.object_access import ObjectAccess
 
 
 class IndexChecks:
-    """The checks of one run. In each call, `page` has the uuids at hand, and `earlier` those that the run has found."""
+    """Finds and repairs the objects that a vector index lacks, during one run of a migration.
+
+    In each method, `page` has the objects at hand. `earlier` has the uuids of those that were stored before this
+    attempt, and so are checked even if no write has failed.
+    """
 
     def __init__(self, connection: BaseConnection, transfer: ObjectTransfer) -> None:
         self._connection = connection
@@ -37,9 +37,9 @@ class IndexChecks:
         self._given_up: set[str | None] = set()
 
     def repair_copy(self, copy: ObjectAccess, page: Collection[str], earlier: Collection[str]) -> Flow[dict[str, str]]:
-        """Repair objects of the copy, and return the reason for each that stays out of an index.
+        """Add objects of the copy to the vector indexes that lack them. Return the reason for each that failed.
 
-        Raises if the check fails, so that the original stays.
+        Raises if the indexes can't be checked, so that the source is not deleted.
         """
         suspects = self._suspects(page, earlier)
         if not suspects:
@@ -59,10 +59,10 @@ class IndexChecks:
     def check_refill(
         self, target: ObjectAccess, page: Mapping[str, ObjectContent], earlier: Collection[str], *, may_overwrite: bool
     ) -> Flow[None]:
-        """Write the objects of a refilled class anew that an index lacks. The end of the run reports the others.
+        """Rewrite the objects of a refilled class that a vector index lacks, and record those that stay missing.
 
-        `page` has the objects that no other program has changed. `may_overwrite` is False once one has written to the
-        class. The class must not stay incomplete for an index, so nothing raises here.
+        `page` has the objects that no other program has changed. `may_overwrite` is False once another program has
+        written to the class. A failed check is only logged, because an error would leave the class incomplete.
         """
         suspects = self._suspects(page, [uuid for uuid in earlier if uuid in page])
         if not suspects or target.tenant in self._given_up:
@@ -72,7 +72,7 @@ class IndexChecks:
             missing = yield from gaps.find(suspects, were_cut=True)
             if missing and may_overwrite:
                 cut = yield from gaps.with_neighbors(missing, suspects)
-                yield from write_anew(target, {uuid: page[uuid] for uuid in cut}, self._connection.apis.release)
+                yield from rewrite_objects(target, {uuid: page[uuid] for uuid in cut}, self._connection.apis.release)
                 missing = yield from gaps.find(cut, were_cut=True)
         except CHECK_ERRORS as error:
             self._given_up.add(target.tenant)
@@ -81,8 +81,7 @@ class IndexChecks:
         self._transfer.cut.difference_update(page)
         if missing:
             log_gaps(target.name, target.tenant, "A write of the migration was cut off")  # the run may not end
-            reason = f"it is stored, but a vector index lacks it: call {repair_call(target.name, target.tenant)}"
-            self._transfer.half_stored.add(target.name, target.tenant, dict.fromkeys(missing, reason))
+            self._transfer.half_stored.add(target.name, target.tenant, unindexed_reasons(target, missing))
 
     def rewritten(self, objects: ObjectAccess, page: Collection[str]) -> list[str]:
         """Return the uuids of a page whose objects a repair has given a new update time."""
@@ -101,21 +100,31 @@ class IndexChecks:
         return self._gaps[place]
 
 
-def write_anew(target: ObjectAccess, objects: Mapping[str, ObjectContent], release: tuple[int, ...]) -> Flow[None]:
-    """Write objects nudged, and then as they are. Those that another program has changed or deleted stay so."""
+def unindexed_reasons(target: ObjectAccess, uuids: Collection[str]) -> dict[str, str]:
+    """Return the text for a report, by uuid, for objects that a vector index still lacks."""
+    reason = f"it is stored, but a vector index lacks it: call {repair_call(target.name, target.tenant)}"
+    return dict.fromkeys(uuids, reason)
+
+
+def rewrite_objects(target: ObjectAccess, objects: Mapping[str, ObjectContent], release: tuple[int, ...]) -> Flow[None]:
+    """Make the server index objects again: write each with a slightly changed vector, and then as it was.
+
+    The server does not index an unchanged object again. Objects that another program has changed or deleted are
+    skipped.
+    """
     references = reference_targets(target.definition).keys()
-    true: dict[str, ObjectContent] = {}
+    original: dict[str, ObjectContent] = {}
     changed: dict[str, ObjectContent] = {}
     for uuid, item in (yield from target.read(objects)).items():
         content = target.content(item)
         is_own = target.differences(item, objects[uuid]) <= references
         is_safe = is_own and not harm_of_nudge(target.definition, content.vectors, release)
         if is_safe and (other := nudged(content)):
-            true[uuid] = content
+            original[uuid] = content
             changed[uuid] = other
     try:
         yield from target.write(changed)
     except WeaviateBaseError:
-        yield from target.write(true)  # the failed request may have stored the nudged ones
+        yield from target.write(original)  # the failed request may have stored the nudged ones
         raise
-    yield from target.write(true)
+    yield from target.write(original)

@@ -1,10 +1,7 @@
 """Check that a class can be created and filled again, before a refill deletes it.
 
-The copy, a temporary class that holds the objects, proves neither. It was built by other requests than the one that
-creates the final class, and the targets of its references may have become unavailable since.
-
-If the API key may not read the classes and tenants of these targets, they count as available. No definition is checked
-on Weaviate 1.24, and no named vectors beside an unnamed one: the server validates these only when it creates the copy.
+A complete copy does not prove that. Other requests have created the copy than the one that creates the final class, and
+the targets of its references may have become unavailable since.
 """
 
 from weaviate._core.arguments import target_of
@@ -24,7 +21,7 @@ from weaviate.types import JsonObject
 
 
 def create_successor(state: Checkpoint, copy: JsonObject) -> Flow[None]:
-    """Create the class to refill from `copy`, the definition of the copy. The check and the switch both send this."""
+    """Create the class that a refill fills, from `copy`, the definition of the copy. A mark identifies the class."""
     order = state.order
     definition = order.marked(copy | {"class": order.name})
     if state.format >= LASTING_MARK_FORMAT:
@@ -62,9 +59,9 @@ def _is_transient(error: UnexpectedStatusCodeException) -> bool:
 
 
 def check_targets(order: CopyOrder, copy: JsonObject, version: tuple[int, ...]) -> Flow[None]:
-    """Raise `MigrationError` if the references of the copy need a class or a tenant that is deleted or inactive.
+    """Raise `MigrationError` if the copy has references to a class or a tenant that is deleted or inactive.
 
-    What the caller may not read counts as available, because a refill does not need that permission.
+    A target that the caller may not read counts as available, because a refill does not need that permission.
     """
     for name in sorted(referred_classes(copy) - {order.source}):
         target = yield from look_up_class(name, follows_alias=False)

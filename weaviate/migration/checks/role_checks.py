@@ -115,9 +115,10 @@ class RoleAccess:
 
 
 def may_hide_classes(connection: BaseConnection, listed: Collection[object]) -> Flow[bool]:
-    """Return True if the server can have more classes than those that it has `listed` for the connection's key.
+    """Return True if the server may have classes that it hides from the connection's API key.
 
-    The result only decides on a remark. So it is False after an error, and a client without a key sends no request.
+    `listed` has the classes that it has shown. The result only decides whether a message mentions hidden classes. So it
+    is False after an error, and a client without an API key sends no request.
     """
     if not has_key(connection) or not connection.repairs:
         return False
@@ -133,7 +134,7 @@ def _may_hide_classes(version: tuple[int, ...], listed: Collection[object]) -> F
 
 
 def read_own_permissions(version: tuple[int, ...]) -> Flow[RoleAccess]:
-    """Read only the caller's permissions, for a job that does not depend on them. Assume all if a proxy refuses."""
+    """Read the caller's permissions, but not those of other roles. If a proxy refuses, assume all permissions."""
     return RoleAccess((yield from read_permissions_unless_refused(version)), {})
 
 

@@ -36,7 +36,7 @@ _START_SECONDS = 60
 """The timeout for the server to start a compression."""
 
 _FEW_VECTORS = 20
-"""So many different vectors are real data, even if none of them has both positive and negative numbers."""
+"""From this number on, different vectors count as real data, even if none has both positive and negative numbers."""
 
 
 def is_read_only(definition: JsonObject, version: tuple[int, ...]) -> Flow[bool]:
@@ -66,12 +66,15 @@ def sq_vectors(definition: JsonObject) -> set[str]:
 
 
 def _centered_vectors(definition: JsonObject) -> set[str]:
-    """Return the names of the vectors that have RQ with centering, whose empty indexes an update leaves alone."""
+    """Return the names of the vectors that have RQ with centering. An update does not damage their empty indexes."""
     return {name for name, _, settings in enabled_compressions(definition) if settings.get("centering")}
 
 
 def _has_uncentered_rq(definition: JsonObject) -> bool:
-    """Return True if an update can damage an index. No sample proves that each shard and tenant has values."""
+    """Return True if a class has RQ without centering, where an update of the class damages an empty index.
+
+    Callers avoid the update even if the class has objects, because some shard or tenant may still have no vectors.
+    """
     return bool(empty_rq.rq_vectors(definition) - _centered_vectors(definition))
 
 
@@ -88,10 +91,10 @@ def _is_compressed_untrained(definition: JsonObject) -> bool:
 
 
 def _required_kinds(source: JsonObject, replacement: JsonObject) -> set[str]:
-    """Return the kinds of compression that a replacement must have trained wherever its source has.
+    """Return the kinds of compression, such as "pq", that the new class must train before it replaces the source.
 
-    Beside BQ or RQ, the server's flag does not show that the source has trained anything. The training is then only
-    started, as for a new compression.
+    The result is empty if the training could damage an index. It is also empty if the source has BQ or RQ too, because
+    the server then reports a compressed shard whether or not anything was trained.
     """
     if _has_uncentered_rq(replacement) or _is_compressed_untrained(source):
         return set()
@@ -102,7 +105,7 @@ def read_compressed(source: JsonObject, replacement: JsonObject) -> Flow[list[st
     """Return the tenants of the source that have a trained compression which its replacement needs too.
 
     PQ, SQ and RQ with centering are trained. "" stands for a class without tenants. If the status of the replicas can't
-    be read, all active tenants are returned. None are returned if the training would damage another tenant.
+    be read, all active tenants are returned. The list is empty if the training would damage another tenant.
     """
     if not _required_kinds(source, replacement):
         return []
@@ -116,10 +119,10 @@ def read_compressed(source: JsonObject, replacement: JsonObject) -> Flow[list[st
 
 
 def start_new_compression(source: JsonObject, filled: JsonObject) -> Flow[None]:
-    """Start to train a compression that is new in `filled`, the replacement of `source`, as a change in place would.
+    """Start to train a compression that the new class `filled` has, and that `source` did not have.
 
-    The server may have too few vectors for it, so the migration does not require the compression. A compression that
-    the source had counts as new beside BQ or RQ, because `wait_until_ready` can't see there that it is untrained.
+    The migration does not wait for the result, because the server may have too few vectors to train on. Beside BQ or
+    RQ, every compression counts as new, because the server does not show there whether it is trained.
     """
     trained = _trained_kinds(filled)
     if not trained:
@@ -142,9 +145,10 @@ def start_new_compression(source: JsonObject, filled: JsonObject) -> Flow[None]:
 
 
 def _may_train(filled: JsonObject, trained_before: Collection[str] = ()) -> Flow[bool]:
-    """Return False, and log why, if SQ would be trained on placeholders. An update trains all shards and tenants.
+    """Return True if the compression of a class can be trained without harm. Otherwise log why not.
 
-    SQ learns the smallest and the largest number, from any number of vectors, and cuts later vectors to that range:
+    An update trains all shards and tenants. SQ learns the smallest and the largest number, from any number of vectors,
+    and cuts later vectors to that range. So it must not be trained on a few placeholders:
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/compressionhelpers/scalar_quantization.go
     """
     names = sq_vectors(filled)
@@ -168,7 +172,11 @@ def _may_train(filled: JsonObject, trained_before: Collection[str] = ()) -> Flow
 
 
 def _are_placeholders(objects: list[JsonObject], name: str, needed: int) -> bool:
-    """Return True if a few vectors have only one sign, and fewer than `needed` have both. One embedding is enough."""
+    """Return True if the values of the vector `name` look like placeholders, and not like embeddings.
+
+    An embedding has both positive and negative numbers. So the result is True if fewer than `needed` vectors have both
+    signs, and a few have only one.
+    """
     stored = [vector for item in objects if (vector := vectors_of(item).get(name))]
     # A multi-vector is a list of vectors.
     vectors = {tuple(row) for vector in stored for row in (vector if is_list(vector[0]) else [vector])}

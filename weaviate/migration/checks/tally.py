@@ -1,14 +1,7 @@
-"""Count what a verified copy holds, and what the refill later reads from it.
+"""Count the objects and tenants of a verified copy, and check that the refill later reads as many from it.
 
-A refill is made from the copy's list, and compared through that list. If the list silently leaves objects or tenants
-out, for whatever reason, only a number from another time can show that.
-
-The count does not notice these losses:
-
-* Cross-references. In a class that refers to itself, the refill may read the copy a second time to add them. An object
-  that the server omits from that second read loses its references.
-* In a class with a time to live, the objects that expire within two days. There, no objects are counted at all if the
-  refill ends more than a day after the copy was finished.
+A refill reads the copy's list of objects, and is verified against the same list. If that list silently leaves objects
+or tenants out, only a count from an earlier time can show it.
 """
 
 import time
@@ -23,7 +16,7 @@ from weaviate._core.arguments import count_text
 from weaviate._core.definitions import section
 from weaviate._core.time_to_live import TimeToLive
 from weaviate.connect.flow import Flow
-from weaviate.migration.checkpoints import CheckpointKeeper, create_record, read_record, write_record
+from weaviate.migration.checkpoints import CheckpointKeeper, read_record, store_record, write_record
 from weaviate.types import JsonObject
 
 _RECORD_UUID = "00000000-0000-4000-8000-000000000004"
@@ -54,47 +47,51 @@ class _Record(TypedDict):
 
 
 class RefillTally:
-    """Compares what a refill has read with what the copy held. It has no objection if an earlier release took part."""
+    """Detects a refill that has read fewer objects or tenants than its copy had.
+
+    Nothing is detected if an earlier release of this client, which does not count, has done a part of the work.
+    """
 
     def __init__(self, keeper: CheckpointKeeper) -> None:
         self._keeper = keeper
         self._ttl = TimeToLive.of(keeper.state.order.definition)
         self._round: _Record
-        """The numbers of the mirror's current round, from `begin_round` on."""
+        """The counts of the current round of copying. `begin_round` sets them."""
         self._record: _Record | None = None
         """The stored numbers. None before the switch, and if an earlier release has verified the copy."""
         self._skipped = Counter[str]()
-        """The number of objects in the removed tenants that follow a cursor. Each attempt counts them anew."""
+        """The number of objects in the removed tenants that follow a cursor. Each attempt counts them again."""
 
     def begin_round(self, tenants: Collection[str | None]) -> None:
-        """Start to count a round of the mirror. The last round is the one that verifies the copy."""
+        """Reset the counts for a new round of copying. Those of the last round, which verifies the copy, are stored."""
         names = [name for name in tenants if name is not None]
         self._round = _Record(at=time.time(), objects=0, tenants=len(names), read_tenants=0, read={}, skipped=0)
 
     def note_held(self, page: Mapping[str, JsonObject]) -> None:
-        """Count a page of the copy in the current round."""
+        """Add the objects in a page of the copy to the count of the current round."""
         self._round["objects"] += self._count_lasting(page, self._round["at"])
 
     def save(self) -> Flow[None]:
-        """Store the numbers of the last round, before the source is deleted."""
+        """Store the counts of the verified copy in the checkpoint class, before the source is deleted."""
         self._record = self._round.copy()
-        properties = {"state": orjson.dumps(self._record).decode()}
-        if not (yield from create_record(self._keeper.name, properties, _RECORD_UUID)):
-            yield from write_record(self._keeper.name, properties, _RECORD_UUID)
+        yield from store_record(self._keeper.name, self._record, _RECORD_UUID)
 
     def resume(self) -> Flow[None]:
-        """Begin an attempt at the refill. Read the numbers that an earlier run has stored, if any."""
+        """Prepare to count an attempt at the refill, and load the counts that an earlier run has stored."""
         self._skipped.clear()
         if not self._record and (stored := (yield from read_record(self._keeper.name, _RECORD_UUID))):
             self._record = orjson.loads(stored["properties"]["state"])
 
     def note_tenants(self, tenants: Collection[str]) -> Flow[None]:
-        """Count the tenants that the refill has found in the copy, and given to the recreated class."""
+        """Store the number of tenants that the refill has found in the copy."""
         if self._record:
             yield from self._store({**self._record, "read_tenants": len(tenants)})
 
     def note_read(self, tenant: str | None, page: Mapping[str, JsonObject]) -> Flow[None]:
-        """Count a page before the cursor moves past it. The old number stays, since a crash may keep the old cursor."""
+        """Store the number of objects that the refill has read, including this page. Call it before the cursor moves.
+
+        The number for the old cursor is stored too, because a crash may come before the new cursor is saved.
+        """
         if not self._record:
             return
         before = self._objects_read(self._record)
@@ -105,12 +102,15 @@ class RefillTally:
         yield from self._store({**self._record, "read": {self._cursor: before, next_cursor: after}})
 
     def note_skipped(self, page: Mapping[str, JsonObject]) -> None:
-        """Count a page of a removed tenant. The cursor stays, because its first move must identify the new class."""
+        """Count a page of the copy as read, because another program has removed its tenant from the new class.
+
+        The cursor is not moved past the page, because its first move must store the identity of the new class.
+        """
         if self._record:
             self._skipped[self._cursor] += self._count_lasting(page, self._record["at"])
 
     def end_refill(self) -> Flow[None]:
-        """Store the last numbers. If counted objects may have expired by now, accept any number of objects."""
+        """Store the final counts of the refill. Turn off the check of objects if some may have expired by now."""
         if not self._record:
             return
         yield from self._store({**self._record, "skipped": self._skipped[self._cursor]})
@@ -143,7 +143,10 @@ class RefillTally:
             self._record = record
 
     def _count_lasting(self, page: Mapping[str, JsonObject], at: float) -> int:
-        """Count the objects that can't expire soon after the time `at`. The margin covers time zones and clocks."""
+        """Count the objects of a page, except those that may expire soon after the time `at`.
+
+        The margin allows for time zones and for clocks that differ.
+        """
         if self._ttl is None:
             return len(page)
         return sum(_outlasts(item, self._ttl, at + 2 * _VALID_SECONDS) for item in page.values())

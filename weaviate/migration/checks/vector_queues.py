@@ -43,7 +43,10 @@ def needs_writes(definition: JsonObject, version: tuple[int, ...]) -> bool:
 
 
 def drops_inserts(definition: JsonObject, objects: int) -> bool:
-    """Return True if a class with this many objects probably has a flat index in some shard."""
+    """Return True if a read-only class would drop its queued vectors, because some shard has a flat index.
+
+    A dynamic index is flat below its threshold, so the result depends on the number of `objects`.
+    """
     shards = section(definition, "shardingConfig").get("desiredCount") or 1
     smallest_shard = 0 if has_tenants(definition) else objects // shards
     for vector in vectors_by_name(definition).values():
@@ -123,9 +126,8 @@ class DroppedVectors:
             yield from freeze
             return
         was_unknown = self._is_unknown
-        before = yield from _try_to_read_replicas(
-            self._source
-        )  # the first shard can be empty when the last one freezes
+        # The queue of the first shard can be empty again by the time that the last shard is read-only.
+        before = yield from _try_to_read_replicas(self._source)
         self._is_unknown = True  # an error or Ctrl-C may prevent the second read
         yield from freeze
         after = yield from _try_to_read_replicas(self._source)
@@ -135,8 +137,8 @@ class DroppedVectors:
     def describe(self, *, is_kept: bool = False) -> str:
         """Return the sentences that say what searches can miss and what to do, or "" if no vectors were queued.
 
-        `is_kept` is True if the alias has left the source. The advice always names the alias, because a migration
-        by the source's own name would strand an unfinished run, or leave no class to move the alias back to.
+        `is_kept` is True if the alias has left the source. The advice always names the alias. A migration by the
+        source's own name would not resume an unfinished run, or would leave no class to move the alias back to.
         """
         if self._had_queue:
             cause = f"{self._source} had vectors queued when it became read-only."

@@ -37,7 +37,7 @@ from weaviate._core.server_faults import FIRST_INDEX, has_change
 from weaviate.migration.definitions.renames import (
     may_move,
     rename_hints,
-    successors,
+    replacing_vectors,
     unclear_move,
     unused_rename_hints,
     wrong_renames,
@@ -218,7 +218,10 @@ class _ClassComparer:
         return settings if name is None else settings | {"objectTtlConfig": ttl | {"deleteOn": name}}
 
     def _in_place_since(self, *patches: tuple[int, ...]) -> Cost:
-        """Return "call" (a change in place) or "copy". `patches` has the first release of each minor version for it."""
+        """Return the cost of a change that only newer servers can make in place: "call" on these, and else "copy".
+
+        `patches` has the first release of each minor version that can make the change.
+        """
         return "call" if has_change(self._version, patches) else "copy"
 
     def _settings(self, owner: str, old: JsonObject, new: JsonObject, cost: _CostOf, parents: _Path = ()) -> JsonObject:
@@ -352,7 +355,7 @@ class _ClassComparer:
     def _vectors(self, old: Mapping[str, JsonObject], new: Mapping[str, JsonObject]) -> dict[str, JsonObject]:
         result: dict[str, JsonObject] = {}
         for name, vector in old.items():
-            new_name, *rivals = successors(self._wanted, name, old, new)
+            new_name, *others = replacing_vectors(self._wanted, name, old, new)
             if new_name != name:
                 self._note(
                     f"turn {vector_title(name)} into {vector_title(new_name)}",
@@ -366,7 +369,7 @@ class _ClassComparer:
             drop_cost: Cost = "call" if self._in_place and name != UNNAMED else "copy"
             if new_name in new or is_kept_by_default or self._keeps(vector_path(name), vector_title(name), drop_cost):
                 result[new_name] = self._vector(name, new_name, vector, new.get(new_name, {}))
-            if rivals or (new_name in self._kept_vectors and not may_move(self._wanted, name, new_name)):
+            if others or (new_name in self._kept_vectors and not may_move(self._wanted, name, new_name)):
                 can_keep = self._version >= _FIRST_WITH_ADDED_VECTORS
                 self._obstacles.append(unclear_move(self._wanted, self._stored, name, new_name, can_keep=can_keep))
         for name, vector in omit(dict(new), *result).items():
@@ -467,7 +470,10 @@ def _class_settings(definition: JsonObject, vectorizers: set[str]) -> JsonObject
 
 
 def _for_modules(item: JsonObject, old: set[str], new: set[str]) -> JsonObject:
-    """Return a property without its settings for former vectorizers. Their `skip` passes to the new ones."""
+    """Return a property without its settings for the vectorizers that the class no longer has.
+
+    If one of these skipped the property, the new text vectorizers skip it too.
+    """
     given = section(item, "moduleConfig")
     if any(section(given, name).get("skip") is True for name in old - new):
         added = sorted(name for name in new - old if name.startswith("text2"))

@@ -48,7 +48,7 @@ def unused_rename_hints(wanted: WantedClass, old: Collection[str], new: Collecti
         )
 
 
-def successors(wanted: WantedClass, name: str, old: Collection[str], new: Collection[str]) -> list[str]:
+def replacing_vectors(wanted: WantedClass, name: str, old: Collection[str], new: Collection[str]) -> list[str]:
     """Return the wanted vectors that may take the place of the stored vector `name`, or just `name` if none does.
 
     `old` and `new` are the names of the stored and the wanted vectors.
@@ -70,8 +70,8 @@ def successors(wanted: WantedClass, name: str, old: Collection[str], new: Collec
 def may_move(wanted: WantedClass, name: str, new_name: str) -> bool:
     """Return True if the stored values of the vector `name` may become those of the vector `new_name`.
 
-    Another name can mean another content, so the user has to ask for the move. Only `default` and the unnamed vector
-    are two names for the same thing.
+    A vector with another name may hold something else, so the user has to ask for the rename. Only `default` and the
+    unnamed vector are two names for the same thing.
     """
     return (
         name == new_name

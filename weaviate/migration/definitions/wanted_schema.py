@@ -42,7 +42,7 @@ class WantedClass:
     refused_index: str = ""
     """A description of the index that the server rejected changing in place. If set, the next plan uses a copy."""
     begun_vectors: Mapping[str, str] = field(default_factory=dict[str, str])
-    """The `kept_vectors` of an interrupted run of the same request. Up to version 0.6.0, a run guessed these names."""
+    """The `kept_vectors` of an interrupted run of the same request. They are reused, since 0.6.0 and older guessed."""
     required: tuple[str, ...] = ()
     """The paths of the properties that a module of typed classes requires."""
     is_typed: bool = False
@@ -57,8 +57,8 @@ class WantedClass:
     def digest(self) -> str:
         """A hash of the definition, renames, drops and alias option. It shows if two runs ask for the same change.
 
-        Checkpoints store it. With another hash, a run deletes the copy of an earlier release, and embeds it again.
-        In these hashes, a typed class always has a `vectorConfig`.
+        Checkpoints store the hash, so it must not change between releases. Otherwise a run would delete an unfinished
+        copy, and pay for its embeddings again. That is why a typed class is always hashed with a `vectorConfig`.
         """
         definition: JsonObject = {"vectorConfig": {}, **self.definition} if self.is_typed else self.definition
         parts = [definition, self.renames, sorted(self.drops), self.may_be_alias]
@@ -222,7 +222,7 @@ def schema_source(wanted: object) -> object:
 
 
 def with_required(classes: Iterable[WantedClass], wanted: object) -> list[WantedClass]:
-    """Return the classes as typed ones, with their required properties, if `wanted` has typed classes."""
+    """Return `classes` with `is_typed` and `required` set, if the argument `wanted` has typed classes."""
     models = _typed_classes(wanted)
     if models is None:
         return list(classes)

@@ -18,7 +18,7 @@ from weaviate.migration.checkpoints import REFILL_MARK, has_checkpoint_class
 from weaviate.migration.definitions.class_comparison import compare_class
 from weaviate.migration.definitions.wanted_schema import WantedClass
 from weaviate.migration.plan.planning import under_aliases
-from weaviate.migration.steps.changes_in_place import create_unless_rival, why_broken
+from weaviate.migration.steps.changes_in_place import create_without_conflict, why_broken
 from weaviate.types import JsonObject
 from weaviate.warnings import Warnings, warn_caller
 
@@ -39,9 +39,10 @@ class _Additions:
 
 
 def ensure_schema(connection: BaseConnection, classes: Sequence[WantedClass]) -> Flow[None]:
-    """Add what is missing, in rounds that each read the schema again. Then warn once of all other differences.
+    """Add the classes and properties that the server lacks, then warn once of all other differences.
 
-    Other programs add and migrate at the same time. So a rejection is raised only if the same is missing after it.
+    Other programs may add or migrate classes at the same time. So the schema is read again after each round, and an
+    error of the server is raised only if the same classes and properties are still missing.
     """
     yield from DefinitionChecks(connection).check_expiry_exists(wanted.definition for wanted in classes)
     attempted = _Additions()
@@ -80,10 +81,11 @@ def ensure_schema(connection: BaseConnection, classes: Sequence[WantedClass]) ->
 
 
 def _refuse_taken_names(classes: Sequence[WantedClass], inventory: Inventory) -> None:
-    """Raise if a migration has given a wanted name, such as `Docs_v2`, to the class behind another name.
+    """Raise `ValueError` if a wanted name, such as `Docs_v2`, belongs to the class behind a migration's alias.
 
-    A definition that was saved from the server has the mark of the migration, and means that class. So does the
-    target of a cross-reference, which can't be an alias. Generated modules have that name too, without the mark.
+    The user probably wants a new class, and would get the objects of `Docs`. The name is allowed if the definition has
+    the mark of the migration, so that it was saved from the server. It is also allowed if a cross-reference leads to
+    it, because a reference can't lead to an alias.
     """
     for wanted in classes:
         alias = marked_alias(inventory.classes.get(wanted.name, {}))
@@ -98,7 +100,10 @@ def _refuse_taken_names(classes: Sequence[WantedClass], inventory: Inventory) ->
 
 
 def _with_unlisted(classes: Sequence[WantedClass], inventory: Inventory) -> Flow[Inventory]:
-    """Look up each name that seems to be missing. It can be an alias that has just moved, or that a role hides."""
+    """Return the inventory with the wanted classes that it lacks, but that a lookup by name finds.
+
+    Such a name can be an alias that has just moved, or that a role hides from the list.
+    """
     definitions = dict(inventory.classes)
     aliases = dict(inventory.aliases)
     for wanted in classes:
@@ -139,7 +144,7 @@ def _find_additions(classes: Sequence[WantedClass], inventory: Inventory) -> _Ad
 
 
 def _can_add(item: JsonObject, stored: JsonObject, inventory: Inventory) -> bool:
-    """Return False for a property that only a migration can add, or that would stop a running migration."""
+    """Return True if a property can be added now. Some need a migration, or would stop one that is running."""
     # The server allows no two names that differ only in case, and no reference to an alias.
     if item["name"].lower() in map(str.lower, properties_by_name(stored)):
         return False
@@ -165,7 +170,7 @@ def _check_additions(connection: BaseConnection, additions: _Additions, inventor
 
 
 def _why_no_target(name: str, inventory: Inventory) -> Flow[str | None]:
-    """Return why no cross-reference to a name can be added, with the way out, or None if one can."""
+    """Return an error text if `name` can't be the target of a new cross-reference, or else None."""
     if _is_migrating(name, inventory):
         return "whose migration is running or was interrupted. Finish it with schema.apply"
     stored = inventory.find(name)
@@ -183,7 +188,7 @@ def _why_no_target(name: str, inventory: Inventory) -> Flow[str | None]:
 
 
 def _try_to_add(connection: BaseConnection, additions: _Additions) -> Flow[Exception | None]:
-    """Add what is missing. Return a rejection that another program may have caused, and raise any other."""
+    """Add the missing classes and properties. Return None, or a rejection that another program may have caused."""
     try:
         yield from _add(connection, additions)
     except (MigrationError, UnexpectedStatusCodeException) as error:
@@ -198,7 +203,7 @@ def _add(connection: BaseConnection, additions: _Additions) -> Flow[None]:
     for definition in additions.classes:
         if (yield from is_freed_by_migration(definition["class"])):  # it has begun after the schema was read
             continue
-        yield from create_unless_rival(connection, definition)
+        yield from create_without_conflict(connection, definition)
     for name, properties in additions.properties.items():
         yield from schema_calls.add_missing_properties(name, properties)
 

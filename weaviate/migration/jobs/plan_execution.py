@@ -41,7 +41,7 @@ from weaviate.migration.steps.changes_in_place import (
     change_indexes,
     check_no_conflict,
     check_settings,
-    create_unless_rival,
+    create_without_conflict,
 )
 from weaviate.migration.steps.class_mirror import try_conversion
 from weaviate.migration.steps.class_replacement import ClassReplacement
@@ -97,7 +97,7 @@ class _Run:
         self.unanswered = UnansweredWrites(connection.clock)
 
     def apply(self, classes: Sequence[WantedClass]) -> Steps[MigrationPlan]:
-        """Wait for other runs, make the changes that they have left, and return the plan of these changes."""
+        """Wait until no other run changes these classes, then plan and make the remaining changes. Return the plan."""
         steps = self.connection.steps
         first = inventory = yield from steps(self.patience.retry_flow(read_inventory))
         classes = under_aliases(classes, inventory)
@@ -292,7 +292,7 @@ class _Execution:
         return None
 
     def _drop_vectors(self, plans: Sequence[ClassPlan]) -> Flow[None]:
-        """Drop vectors in place. That can't be undone, so the server has accepted every other change by now."""
+        """Drop named vectors in place, and wait until they are gone. This comes last, because it can't be undone."""
         for plan in plans:
             drop = partial(drop_vectors, plan.stored_as, self._wanted[plan.name])
             yield from self._patience.retry_flow(partial(self._change_in_place, plan, drop), plan.stored_as)
@@ -342,7 +342,10 @@ class _Execution:
             yield from patience.retry_any_error(self._switch)
 
     def _prepare(self, plan: ClassPlan, step: Callable[[], Flow[None]]) -> Flow[None]:
-        """Run a step that creates a class. It outlasts the restart of a node, but 422 means an invalid definition."""
+        """Run a step that creates the checkpoint or the copy of a class, and retry it while a node restarts.
+
+        A status below 500 is not retried, because it means an invalid definition here.
+        """
         attempt = partial(self._patience.retry_flow, step, plan.stored_as)  # which recognizes a starting node's 404
         return self._patience.retry_any_error(attempt, may_be_refused=True)
 
@@ -391,7 +394,10 @@ class _Execution:
         return conversion if plan.name in self._unfinished else self._without_lease(plan.name, plan.order, conversion)
 
     def _without_lease[T](self, name: str, order: CopyOrder, read_source: Flow[T]) -> Flow[T]:
-        """Run a flow that reads the source. Raise `TakenOverError` if another run's migration makes the read fail."""
+        """Read the source of a class before this run owns its checkpoint, by running the flow `read_source`.
+
+        Raises `TakenOverError` if the read fails because another run has migrated the class meanwhile.
+        """
         try:
             return (yield from read_source)
         except MigrationError, UnexpectedStatusCodeException:
@@ -415,7 +421,7 @@ class _Execution:
                 yield from gate.delete_empty_checkpoint(plan.name, inventory)
                 raise TakenOverError(f"another run has just changed {plan.name}: apply the schema again")
         keeper = self._keeper(plan, Checkpoint(order, shards))
-        yield from keeper.create(may_have_rivals=has_class)
+        yield from keeper.create(may_have_competitors=has_class)
         yield from self._lease.hold(plan.name)
         self._unfinished[plan.name] = self._replacement(plan, keeper)
 
@@ -436,7 +442,10 @@ class _Execution:
         return CheckpointKeeper(plan.name, state, self._lease.owner, self._lease.election_seconds(plan.round_trip))
 
     def _change_in_place(self, plan: ClassPlan, change: Callable[[], Flow[str | None]]) -> Flow[str | None]:
-        """Run the flow `change()`. Another program may make the same change meanwhile, but not a different one."""
+        """Run the flow `change()`, which changes a class in place.
+
+        Raises `MigrationError` if another program has made a conflicting change. The same change is no conflict.
+        """
 
         def checked_change() -> Flow[str | None]:
             if plan.order is None and plan.name not in self._created:
@@ -478,7 +487,7 @@ class _Execution:
         for plan in plans:
             is_new = plan.order is None and plan.stored_as not in self._inventory.classes
             if is_new and (self._options.switch or plan.name in needed):
-                is_created = yield from create_unless_rival(self._connection, self._wanted[plan.name].definition)
+                is_created = yield from create_without_conflict(self._connection, self._wanted[plan.name].definition)
                 if is_created:
                     self._created.add(plan.name)
 

@@ -38,17 +38,17 @@ _JOIN_SECONDS = 2.0
 _POLL_SECONDS = 1.0
 
 _DEAD_SECONDS = 10
-"""The age of its last heartbeat at which a run counts as dead."""
+"""The time without a heartbeat after which a run counts as dead."""
 
 _WATCHED_POLLS = 5
-"""The polls for which even an old heartbeat is watched, because nodes and proxies can have different clocks."""
+"""The number of polls before the timestamp of a heartbeat is trusted. Nodes and proxies can have different clocks."""
 
 _ELECTION_SECONDS = 1.0
 _ELECTION_TRIPS = 4
 
 
 class RunLease:
-    """The right of one call of `schema.apply` to work on checkpoints. `owner` is its name in them.
+    """Lets one call of `schema.apply` work on checkpoints, while other calls wait. `owner` is its name in them.
 
     Local mode in this process needs no heartbeat, because no other process can reach it.
     """
@@ -75,12 +75,18 @@ class RunLease:
         return self._is_shared and self._is_alive((yield from _read_owner(name, inventory)))
 
     def can_wait(self, name: str, inventory: Inventory) -> Flow[bool]:
-        """Return False if a run without a heartbeat owns the checkpoint of a class. Nothing shows whether it lives."""
+        """Return True if the checkpoint of a class has no owner, or one that sends a heartbeat.
+
+        Waiting for any other owner could last forever, because nothing shows whether it is still running.
+        """
         owner = yield from _read_owner(name, inventory)
         return owner == _NOBODY or (self._is_shared and owner.startswith(_LEASED))
 
     def election_seconds(self, round_trip: float) -> float:
-        """Return the time in which all runs that have just seen the same free checkpoint write their names into it."""
+        """Return how long a run waits after it has claimed a checkpoint, before it checks that it is the owner.
+
+        Within that time, all other runs that saw the same free checkpoint have written their names too.
+        """
         return _ELECTION_SECONDS + _ELECTION_TRIPS * round_trip if self._is_shared else 0.0
 
     def hold(self, name: str) -> Flow[None]:
@@ -136,7 +142,10 @@ class RunLease:
             yield Pause(_POLL_SECONDS)
 
     def _age(self, name: str, heartbeat: JsonObject) -> Flow[float]:
-        """Return the seconds that have at least passed on the server's clock since the owner's last sign of life."""
+        """Return the seconds since the owner last wrote its heartbeat or the checkpoint, by the server's clock.
+
+        The result is a lower bound.
+        """
         # A run that has just taken over has written the checkpoint, but no heartbeat yet.
         checkpoint = (yield from read_record(name)) or heartbeat
         last_sign: int = max(heartbeat["lastUpdateTimeUnix"], checkpoint["lastUpdateTimeUnix"])
@@ -178,5 +187,5 @@ def _read_owner(name: str, inventory: Inventory) -> Flow[str]:
 
 
 def _starting(name: str) -> str:
-    """Return the name for a run that has created the checkpoint class of `name`, and has stored nothing in it yet."""
+    """Return a placeholder for the owner of a checkpoint class that has been created, but is still empty."""
     return f"{_LEASED} for {name}"

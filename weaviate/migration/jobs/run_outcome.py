@@ -14,10 +14,10 @@ from weaviate.migration.steps.replacement_states import State
 
 
 class RunOutcome:
-    """Records what a run set out to do, over all its plans, and compares that with the server's schema.
+    """Records the plans of a run, and finds out after an error which of their changes took effect.
 
-    The responses of the run are no evidence: the server can store half of an update and report success, or carry out
-    a request whose response is lost.
+    It reads the server's schema for that, because the responses of the run prove nothing. The server can store half of
+    an update and report success, or carry out a request whose response is lost.
     """
 
     def __init__(self) -> None:
@@ -56,7 +56,10 @@ class RunOutcome:
                 self._switching.add(name)
 
     def read_notes(self) -> Flow[list[str]]:
-        """Read the server's schema, and return the sentences for an error. Does not wait for a server that is down."""
+        """Return the sentences that tell the user which changes took effect, according to the server's schema.
+
+        If the server is down, this method does not wait, and returns `confirmed_notes`.
+        """
         before = self._before
         assert before is not None
         try:
@@ -67,7 +70,7 @@ class RunOutcome:
         return [*notes, *self._states] or ["So far, no change took effect."]
 
     def confirmed_notes(self) -> list[str]:
-        """Return the sentences for an error without asking the server."""
+        """Return the sentences that tell the user which changes the server has confirmed. Sends no request."""
         notes = [f"All changes of {name} took effect." for name in self._plans if name in self.finished]
         unknown = [
             name

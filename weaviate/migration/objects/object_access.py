@@ -150,14 +150,14 @@ class ObjectAccess:
         return (yield from self.listed(uuids))
 
     def listed(self, uuids: Collection[str]) -> Flow[dict[str, JsonObject]]:
-        """Return the objects with these uuids as the list has them, including their vectors."""
+        """Read the objects with these uuids from the list endpoint, including their vectors."""
         return self._list(partial(self._pager.listed, sorted(uuids)), vectors=True)
 
     def get(self, uuid: str) -> Flow[JsonObject | None]:
-        """Return an object with its vectors from one replica, and never from the list.
+        """Read an object with its vectors by uuid, from one replica. Unlike `read`, never fall back to the list.
 
-        Returns None if the object or its tenant is not found, or if a role or a proxy does not allow this request. So
-        does a vector with NaN, for which the server sends an empty body, and a response that is too large for the link.
+        Returns None if the object or its tenant is not found, or if a role or a proxy refuses the request. It also
+        returns None if the response is cut off, or is empty because a vector has NaN.
         """
         yield Divisible()
         try:
@@ -170,7 +170,7 @@ class ObjectAccess:
         return object_or_none(response) if response.status_code == 200 else None
 
     def exists(self, uuid: str) -> Flow[bool]:
-        """Ask one replica for an object by its uuid. Unlike `get`, raise if the request is refused or cut off."""
+        """Return True if one replica has the object. Unlike `get`, raise if the request is refused or cut off."""
         response = yield operations.objects_class_get.build(
             self.name, uuid, consistency_level="ONE" if self.level else None, tenant=self.tenant
         )
@@ -295,9 +295,9 @@ class ObjectAccess:
         return failed
 
     def _to_replace(self, uuid: str, stored: ObjectContent, wanted: ObjectContent) -> Unlinked:
-        """Return an object with the reference properties that must be replaced, for the sake of the class's indexes.
+        """Return the reference properties of an object that must be replaced as a whole, so that they are indexed.
 
-        A property to which other programs have added references is not among them, because these must stay.
+        A property to which other programs have added references is left out, because these references must stay.
         """
         beacons: dict[str, list[str]] = {}
         if is_batch_enough(self.definition):

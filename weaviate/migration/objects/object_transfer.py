@@ -1,4 +1,4 @@
-"""Move the objects of a migration or a copy over the network: vectors in binary form, in requests that fit the link."""
+"""Read and write the objects of a migration or a copy, with binary vectors and requests that suit a slow network."""
 
 from __future__ import annotations
 
@@ -47,7 +47,10 @@ _QUICK_SHARE = 1 / 3
 
 
 class _BatchSize:
-    """The number of objects in a write. It grows again, because an outage can look like a link that is too slow."""
+    """The number of objects in a batch, which shrinks if requests time out or are too large.
+
+    It grows again after quick requests, because an outage can look like a slow network.
+    """
 
     def __init__(self) -> None:
         self.objects = BATCH_SIZE
@@ -56,14 +59,17 @@ class _BatchSize:
         self._needed_requests = 2
 
     def shrink(self, objects: int, time_limit: float) -> None:
-        """Adopt a smaller size, after a larger request has failed at `time_limit` seconds. With 0, the size stays."""
+        """Reduce the size to `objects`, after a larger request has failed.
+
+        `time_limit` is the seconds after which that request timed out. If it is 0, the size never grows again.
+        """
         self.objects = objects
         self._quick_seconds = _QUICK_SHARE * time_limit
         self._quick_requests = 0
         self._needed_requests *= 2  # back off, in case large requests keep failing
 
     def succeeded(self, objects: int, seconds: float) -> None:
-        """Double the size after several full requests in a row were quick."""
+        """Record a successful request. Double the size after several full requests in a row were quick."""
         if objects < self.objects:
             return
         self._quick_requests = self._quick_requests + 1 if seconds < self._quick_seconds else 0
@@ -73,7 +79,7 @@ class _BatchSize:
 
 
 class HalfStoredObjects:
-    """The objects that the writes of a job have left half stored.
+    """Records the objects that a job has left half stored: they are stored, but searches can miss them.
 
     Such an object equals its source, so no comparison finds it. A step that is retried would pass over it, and succeed.
     The job therefore keeps this record until it has reported them.
@@ -107,7 +113,7 @@ class ObjectTransfer:
 
     def __init__(self, apis: ServerApis, clock: Callable[[], float] = time.monotonic) -> None:
         self.listed_vectors: ListedVectors | None = ListedVectors(Catalog(apis), raises=lambda _: True)
-        """It raises every error, and can't be turned off, because a copy without the vectors would lose them."""
+        """The workaround for lists that lack named vectors. It raises every error, since a copy would lose them."""
         self.half_stored = HalfStoredObjects()
         self.cut: set[str] = set()
         """The uuids in the writes that may have been cut off. A vector index may lack them."""
@@ -115,13 +121,16 @@ class ObjectTransfer:
         self._clock = clock
         self._batch_size = _BatchSize()
         self._page_sizes = {False: PAGE_SIZE, True: PAGE_SIZE}
-        """The number of objects that fit the link, without their vectors and with them."""
+        """The page size that the network can carry in time, without vectors (False) and with them (True)."""
         self._confirmed: set[tuple[str, frozenset[str]]] = set()
         """Classes with a set of vector names, for which the REST API has shown that messages leave no vector out."""
 
     @classmethod
     def as_json(cls, listed_vectors: ListedVectors | None) -> ObjectTransfer:
-        """Return a transfer for a few objects, which sends no messages. With None, lists can lack named vectors."""
+        """Return a transfer that uses only the REST API, for a few objects.
+
+        If `listed_vectors` is None, the objects in a list can lack their named vectors.
+        """
         transfer = cls(ServerApis())
         transfer.listed_vectors = listed_vectors
         return transfer
@@ -129,7 +138,7 @@ class ObjectTransfer:
     def read(self, pager: Pager, vectors: Sequence[str] | None, list_objects: ListObjects) -> Flow[list[JsonObject]]:
         """Return the objects that `list_objects(include)` reads from `pager`, sorted by uuid.
 
-        `vectors` names all vectors of the class, or is None to read none. The pager's limit shrinks to fit the link.
+        `vectors` names all vectors of the class, or is None to read none. Pages get smaller if they take too long.
         """
         has_vectors = vectors is not None
 
@@ -168,7 +177,7 @@ class ObjectTransfer:
         return {item["id"]: error for item, error in zip(bodies, errors, strict=True) if error}
 
     def _note_cut(self, bodies: Sequence[JsonObject], step: FlowStep) -> Flow[Response]:
-        """Pass on a step of a write. Record the objects if its request may have been cut off, also before a retry."""
+        """Send one request of a write, and add its objects to `cut` if it may have been cut off, or was retried."""
         is_answered = False
         try:
             response = yield step
@@ -179,7 +188,7 @@ class ObjectTransfer:
                 self.cut.update(body["id"] for body in bodies)
 
     def _note_half_stored(self, bodies: Sequence[JsonObject], errors: Sequence[str | None]) -> list[str | None]:
-        """Record the half-stored objects of a batch for one class and tenant. Return the errors, with their cure."""
+        """Record the half-stored objects of a batch. Return its errors, with advice on how to repair these objects."""
         advised = [with_advice(error) if error and is_half_stored(error) else error for error in errors]
         failed = {body["id"]: error for body, error in zip(bodies, advised, strict=True) if error}
         self.half_stored.note(bodies[0]["class"], bodies[0].get("tenant"), failed)
@@ -215,9 +224,10 @@ class ObjectTransfer:
         return unpacked(complete) + read_again
 
     def _has_all_vectors(self, pager: Pager, found: Sequence[JsonObject]) -> Flow[bool]:
-        """Return True if the REST API has no further vector, for one object with each set of vector names.
+        """Return True if the search messages have returned all vectors of the objects `found`.
 
-        A vector that messages left out would be missing on both sides of a comparison, and be lost in silence.
+        For each set of vector names, one object is read again over the REST API. Without that check, a vector that
+        messages leave out would be missing on both sides of a comparison, and be lost.
         """
         samples = {frozenset(vectors_of(item)): item["id"] for item in found}
         for names, uuid in samples.items():
@@ -270,7 +280,7 @@ def _send_messages(items: Sequence[Item], level: str | None) -> Flow[list[str | 
 
 
 def _as_messages(bodies: Sequence[JsonObject]) -> list[Item] | None:
-    """Encode objects as an import does. Return None if one of them arrives unchanged only as JSON."""
+    """Encode objects for a batch message. Return None if a message would change a value, so that JSON is needed."""
     if has_large_integers([body["properties"] for body in bodies]):
         return None
     items: list[Item] = []

@@ -120,7 +120,10 @@ def check_update(connection: BaseConnection, name: str, stored: JsonObject, chan
 
 
 def _check_skip(connection: BaseConnection, name: str, stored: JsonObject, changed: JsonObject) -> Flow[None]:
-    """Refuse a change of `skip`. At its next start, the server drops the index, or begins one without the objects."""
+    """Raise `ValueError` if an update changes the setting `skip` of a vector index, and the class has objects.
+
+    At its next start, the server would drop the index, or begin a new one without the stored objects.
+    """
     old_vectors = vectors_by_name(stored)
     for vector, after in vectors_by_name(changed).items():
         if _is_skipped(after) == _is_skipped(old_vectors.get(vector, after)):
@@ -153,7 +156,7 @@ def _check_expiry(connection: BaseConnection, name: str, stored: JsonObject, cha
 
 
 def _may_have_objects(connection: BaseConnection, stored: JsonObject, version: tuple[int, ...]) -> Flow[bool]:
-    """Return False only if all of a class was read, and it is empty. Inactive tenants stay inactive."""
+    """Return True unless a class is proved to be empty. An inactive tenant is not read, and may have objects."""
     name = stored["class"]
     try:
         tenants = yield from schema_calls.read_tenants(stored)
@@ -174,7 +177,7 @@ def _may_have_objects(connection: BaseConnection, stored: JsonObject, version: t
 
 
 def _harms(plan: ClassPlan, changes: list[str], difference: ClassDifference, options: ApplyOptions) -> Iterator[_Harm]:
-    """Yield what a plan does to the stored objects, if there are any. `changes` are those of filters and searches."""
+    """Yield each harm that a plan does to stored objects. `changes` describes how filters and searches change."""
     if plan.expiring_objects != 0:
         yield _Harm("expire", plan.expiry.removesuffix("."))
     is_saved = options.backup is not None or options.keep_old
@@ -189,7 +192,7 @@ def _harms(plan: ClassPlan, changes: list[str], difference: ClassDifference, opt
 
 
 def _new_times(definition: JsonObject) -> Iterator[_Harm]:
-    """Yield the harm of the creation and update times that a copy gives to objects, if the new class uses them."""
+    """Yield a harm if the new class uses creation or update times, because a copy gives each object new ones."""
     ttl = TimeToLive.of(definition)
     if ttl and ttl.is_by_timestamp:
         text = (
@@ -202,7 +205,7 @@ def _new_times(definition: JsonObject) -> Iterator[_Harm]:
 
 
 def _changed_texts(wanted: WantedClass, old: JsonObject, new: JsonObject) -> Iterator[str]:
-    """Yield the changes of text properties after which a filter or a keyword search answers otherwise, in silence."""
+    """Describe each change of a text property that silently changes the results of filters or keyword searches."""
     old_properties = properties_by_name(old)
     new_properties = properties_by_name(new)
     for name, before in old_properties.items():
@@ -235,7 +238,7 @@ def _changed_nested_texts(
 def _may_filter_nested(
     connection: BaseConnection, stored: JsonObject, path: str, version: tuple[int, ...]
 ) -> Flow[bool]:
-    """Return False if the server has no filters on nested properties. Only a query shows that setting."""
+    """Return True if the server may allow filters on nested properties. Sends a query, since nothing else shows it."""
     if version < _FIRST_WITH_NESTED_FILTERS:
         return False
     where = {"path": [path], "operator": "Equal", "valueText": "probe"}
@@ -257,7 +260,7 @@ def _changed_matching(name: str, before: JsonObject, after: JsonObject) -> Itera
 
 
 def _tokenization(item: JsonObject) -> str:
-    """Return how filters split the values of a property. They compare all but texts as a whole, as "field" does."""
+    """Return the tokenization that filters use for a property. It is "field" for all types other than text."""
     if base_type_of(item) != "text":
         return "field"
     return item.get("tokenization") or "word"

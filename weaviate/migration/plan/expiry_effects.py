@@ -29,17 +29,17 @@ _TOO_LONG = "the duration is too long for the server's dates"
 
 @dataclass
 class _Count:
-    """The objects that are known to expire at once. `gaps` has the reasons why there may be more."""
+    """The number of objects that are known to expire at once. `omissions` has the reasons why there may be more."""
 
     objects: int = 0
-    gaps: list[str] = field(default_factory=list[str])
+    omissions: list[str] = field(default_factory=list[str])
 
     def __str__(self) -> str:
-        if not self.gaps:
+        if not self.omissions:
             if not self.objects:
                 return "No stored object expires at once."
             return f"The server deletes {count_text(self.objects, 'stored object')} at once."
-        reasons = ", and ".join(self.gaps)
+        reasons = ", and ".join(self.omissions)
         if not self.objects:
             return f"The number of stored objects that expire at once is unknown: {reasons}."
         return f"The server deletes at least {count_text(self.objects, 'stored object')} at once: {reasons}."
@@ -64,7 +64,7 @@ def with_expiry(
         return plan
     count = _Count()
     if plan.order and new.is_by_timestamp and new.is_too_long:
-        count.gaps.append(_TOO_LONG)
+        count.omissions.append(_TOO_LONG)
         text += f" {count}"
     elif plan.order and new.is_by_timestamp:
         text += " No stored object expires at once, because the time counts from its copy."
@@ -72,7 +72,7 @@ def with_expiry(
         count = yield from _count_expired(connection, stored, sources, new.seconds, inventory.version)
         text += f" {count}"
     return replace(
-        plan, effects=(*plan.effects, text), expiring_objects=None if count.gaps else count.objects, expiry=text
+        plan, effects=(*plan.effects, text), expiring_objects=None if count.omissions else count.objects, expiry=text
     )
 
 
@@ -89,7 +89,7 @@ def describe_expiry_of_update(connection: BaseConnection, stored: JsonObject, ne
     if NO_TIME_TO_LIVE.is_in(version):
         return None
     count = yield from _count_expired(connection, stored, sources, new.seconds, version)
-    return f"Each object would expire {new}. {count}" if count.objects or count.gaps else None
+    return f"Each object would expire {new}. {count}" if count.objects or count.omissions else None
 
 
 def _is_no_shorter(new: TimeToLive, stored: JsonObject, sources: list[str]) -> bool:
@@ -110,12 +110,12 @@ def _sources(ttl: TimeToLive, stored: JsonObject, renames: Mapping[str, str]) ->
 def _count_expired(
     connection: BaseConnection, stored: JsonObject, sources: list[str], seconds: int, version: tuple[int, ...]
 ) -> Flow[_Count]:
-    """Count the objects whose date in one of the `sources` is `seconds` old. Inactive tenants stay inactive."""
+    """Count the objects whose date in one of the `sources` is at least `seconds` old. Skip inactive tenants."""
     name = stored["class"]
-    count = _Count(gaps=[reason for source in sources if (reason := _why_no_filter(stored, source))])
+    count = _Count(omissions=[reason for source in sources if (reason := _why_no_filter(stored, source))])
     if abs(seconds) > _LONGEST.total_seconds():
-        count.gaps.append(_TOO_LONG)
-    if count.gaps or not sources:  # no object has a value for a new property
+        count.omissions.append(_TOO_LONG)
+    if count.omissions or not sources:  # no object has a value for a new property
         return count
     # The server's own filter: https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index_objects_ttl.go
     latest = (datetime.now(UTC) - timedelta(seconds=seconds)).isoformat()
@@ -127,20 +127,20 @@ def _count_expired(
             count.objects += yield from QueryApi(connection).count(name, tenant, where, as_written=True)
     except WeaviateBaseError as error:
         LOG.info("The objects of %s that expire could not be counted: %s", name, error)
-        count.gaps.append(f"the count failed ({error!s:.200})")
+        count.omissions.append(f"the count failed ({error!s:.200})")
     return count
 
 
 def _tenants_to_count(stored: JsonObject, count: _Count, version: tuple[int, ...]) -> Flow[list[str | None]]:
-    """Return the active tenants, or `[None]` for a class without tenants. Add the others to the gaps of `count`."""
+    """Return the active tenants, or `[None]` for a class without tenants. Note in `count` if some are left out."""
     if not has_tenants(stored):
         return [None]
     tenants = yield from schema_calls.read_tenants(stored)
     active: list[str | None] = [name for name, status in tenants.items() if status == "HOT"]
     if inactive := len(tenants) - len(active):
-        count.gaps.append(f"the count leaves out {count_text(inactive, 'inactive tenant')}")
+        count.omissions.append(f"the count leaves out {count_text(inactive, 'inactive tenant')}")
     if (yield from read_permissions(version)).may_miss_tenants(stored["class"]):
-        count.gaps.append("you may not read all tenants")
+        count.omissions.append("you may not read all tenants")
     return active
 
 

@@ -102,7 +102,10 @@ def read_plan(
 
 
 def _advice(plans: Sequence[ClassPlan], accept: frozenset[str]) -> str:
-    """Return how to consent to the harms of these plans. The argument replaces the given one, so it has its words."""
+    """Return the sentence that says which `accept` argument these plans need, or "" if they need no more words.
+
+    The suggested argument includes the words that the user has already given.
+    """
     missing = {word for plan in plans for word in plan.unaccepted}
     return f"If you mean that, pass {accept_argument(accept | missing)}" if missing else ""
 
@@ -232,9 +235,10 @@ class _Planner:
         return with_effects(plan, stored, tenants, self._options, nodes=nodes, release=release)
 
     def _may_have_vectors(self, definition: JsonObject, tenants: Mapping[str, str], names: Sequence[str]) -> Flow[bool]:
-        """Return False if no object of a class has one of these vectors. An inactive tenant may have one.
+        """Return True if some object of a class may have one of the vectors `names`. An inactive tenant may have one.
 
-        Reads until it finds one, because an index may lack objects. A preview asks the indexes after the first page.
+        The objects are read until one has such a vector, because an index may lack objects. To save time, a preview
+        reads only the first page, and then asks the indexes.
         """
         if set(tenants.values()) - {"HOT"}:
             return True
@@ -523,7 +527,7 @@ def _plan_interrupted_switch(wanted: WantedClass, checkpoint: Checkpoint, invent
 
 
 def _measure_round_trip(connection: BaseConnection, name: str) -> Flow[float]:
-    """Return the seconds of the faster one of two small requests. The other one may have had to connect."""
+    """Measure the round-trip time to the server. The faster of two requests counts, since one may have to connect."""
     if connection.is_in_process:
         return 0.0
     times: list[float] = []
@@ -537,7 +541,10 @@ def _measure_round_trip(connection: BaseConnection, name: str) -> Flow[float]:
 def _is_in_an_index(
     connection: BaseConnection, definition: JsonObject, tenant: str | None, names: Sequence[str]
 ) -> Flow[bool]:
-    """Return False if the indexes of these vectors are empty. Only an empty one accepts a vector of any length."""
+    """Return True if the index of one of these vectors may have objects.
+
+    The check searches for a vector of length 1. Only an empty index answers with no result and no error.
+    """
     for name in names:
         near: JsonObject = {"vector": [[1.0]] if name in multi_vector_names(definition) else [1.0]}
         query = GetQuery[Any](definition["class"], None, None).with_additional("id").with_limit(1)

@@ -51,13 +51,16 @@ def check_no_conflict(wanted: WantedClass, before: JsonObject | None, now: JsonO
 # Create classes, and change them through the server's schema endpoints.
 
 
-def create_unless_rival(connection: BaseConnection, wanted: JsonObject) -> Flow[bool]:
-    """Do `create_without_references`. Raises `MigrationError` if another program has just created a different class."""
+def create_without_conflict(connection: BaseConnection, wanted: JsonObject) -> Flow[bool]:
+    """Create a class without its cross-references. Return False if another program has just created it.
 
-    def check_rival(definition: JsonObject, stored: JsonObject) -> None:
+    Raises `MigrationError` if that program's class conflicts with the wanted one.
+    """
+
+    def check_existing(definition: JsonObject, stored: JsonObject) -> None:
         check_no_conflict(WantedClass(definition, {}), None, stored)
 
-    return create_without_references(connection, wanted, check_rival)
+    return create_without_references(connection, wanted, check_existing)
 
 
 def why_broken(
@@ -91,8 +94,9 @@ def change_by_calls(
 ) -> Flow[None]:
     """Add the missing properties to a class, and update the settings that the server can change in place.
 
-    With the `accepted` words of a run, refuse to damage an empty index. A copy gives none, because it has to finish.
-    The vectors in `drops` are dropped next, so their indexes don't count.
+    An update that would damage an empty vector index is refused, unless the words in `accepted` allow it. For a copy,
+    which has to finish, `accepted` is None and nothing is refused. The indexes of the vectors in `drops` are not
+    checked, because these vectors are dropped next.
     """
     stored = yield from schema_calls.read_class(wanted["class"])
     name = stored["class"]
@@ -122,7 +126,7 @@ def change_by_calls(
 def start_rq(
     planned: JsonObject, name: str, version: tuple[int, ...], blockers: Collection[str], *, is_in_use: bool = False
 ) -> Flow[None]:
-    """Turn on the planned RQ that `add_vectors` has left off, now that the class `name` has its objects.
+    """Turn on the planned RQ compression of the class `name`, which was created without it and is now filled.
 
     For `blockers` and `is_in_use`, see `wait_until_ready`.
     """

@@ -23,8 +23,8 @@ from weaviate.migration.checkpoints import CheckpointKeeper, CopyOrder, Incomple
 from weaviate.migration.checks import shard_states
 from weaviate.migration.checks.evidence import Writes
 from weaviate.migration.checks.index_checks import IndexChecks
-from weaviate.migration.checks.survivors import Survivors
-from weaviate.migration.checks.witness import MISREAD, Witness, sample
+from weaviate.migration.checks.sample_check import MISREAD, SampleCheck, sample
+from weaviate.migration.checks.stale_objects import StaleObjectCheck
 from weaviate.migration.gate import Gate
 from weaviate.migration.objects.object_access import ObjectAccess, Pairs, fingerprint
 from weaviate.migration.objects.object_transfer import ObjectTransfer
@@ -66,7 +66,7 @@ class ClassMirror:
         accept: frozenset[str] = frozenset(),
     ) -> None:
         self.writes = Writes()
-        self.survivors = Survivors(keeper, is_in_process=connection.is_in_process)
+        self.stale_check = StaleObjectCheck(keeper, is_in_process=connection.is_in_process)
         self._connection = connection
         self._keeper = keeper
         self._gate = gate
@@ -79,7 +79,7 @@ class ClassMirror:
         self._converter = ObjectConverter({}, {}, {}, {})
         self._verified: dict[str | None, dict[str, tuple[int | None, int | None]]] = {}
         """The fingerprints of each original and its verified copy, by tenant and uuid."""
-        self._witness = Witness()
+        self._sample_check = SampleCheck()
         self._failed: dict[tuple[str | None, str], str] = {}
         self._stopped_at: dict[str | None, str] = {}
         """The cursor of each tenant whose first round is unfinished. The round resumes there after an outage."""
@@ -94,9 +94,12 @@ class ClassMirror:
 
     @property
     def may_lack_vectors(self) -> bool:
-        """True if the server was away, and no round has checked the indexes since. The copy of a refill needs none."""
-        was_away = self._connection.outages.count != self._checked_outages
-        return was_away and checks_indexes(self._connection) and not self._order.refills
+        """True if the copy's indexes need a check, because the server has had an outage since the last one.
+
+        The copy of a refill is temporary, so it needs no check.
+        """
+        after_outage = self._connection.outages.count != self._checked_outages
+        return after_outage and checks_indexes(self._connection) and not self._order.refills
 
     def catch_up(self, title: str) -> Flow[int]:
         """Run one round of synchronization, and return the number of objects that were new, changed or deleted.
@@ -121,7 +124,7 @@ class ClassMirror:
         return changes
 
     def _repair_after_restart(self) -> Flow[None]:
-        """Repair the verified copies whose vectors a crash has lost. The round then verifies them again."""
+        """Add the copied objects to the vector indexes again, where a crash of the server has lost them."""
         outages = self._connection.outages.count
         for tenant, known in self._verified.items():
             copy = ObjectAccess(self._converter.new, tenant, transfer=self._transfer)
@@ -143,8 +146,8 @@ class ClassMirror:
         """
         converter = self._converter
         listed_by = self._transfer if self._order.refills else None
-        originals = yield from self._witness.read_originals(converter.old)
-        if failed := (yield from self._witness.differences(originals, converter, converter.new, listed_by)):
+        originals = yield from self._sample_check.read_originals(converter.old)
+        if failed := (yield from self._sample_check.differences(originals, converter, converter.new, listed_by)):
             raise MigrationError(
                 f"{self._order.name} is unchanged, because {MISREAD}, which would be lost. Upgrade the server, then "
                 "apply the schema again",
@@ -226,7 +229,7 @@ class ClassMirror:
         """Delete the copy and raise `MigrationError` if a new tenant has opened the files of a deleted class.
 
         `copies` are objects that the tenant has in the copy. A node that crashed while it deleted an earlier copy with
-        this name has kept their files, with the indexes of that time. See `survivors`.
+        this name has kept their files, with the indexes of that time. See `stale_objects`.
         """
         if copies and tenant in self._unwritten and self._keeper.state.phase == "copy":
             yield from self._gate.discard_copy()
@@ -267,14 +270,14 @@ class ClassMirror:
         copies = copies | written | (yield from copy.read(self._indexes.rewritten(copy, originals)))
         for uuid in sorted(originals.keys() - failed.keys()):
             self._verified[tenant][uuid] = fingerprint(originals[uuid]), fingerprint(copies[uuid])
-            self.survivors.note(originals[uuid], copies[uuid], tenant)
-        self._witness.note(tenant, originals.keys() - failed.keys(), originals, copies)
+            self.stale_check.note(originals[uuid], copies[uuid], tenant)
+        self._sample_check.note(tenant, originals.keys() - failed.keys(), originals, copies)
         self._failed |= {(tenant, uuid): reason for uuid, reason in failed.items()}
         if len(self._failed) >= _MAX_FAILURES or len(rejected) >= _MAX_REJECTIONS:
             _raise_failures(self._order, self._failed, "at least ")
 
     def _target_for_rules(self) -> Target:
-        """Return the copy as the rules for writes know it, under the name that programs use."""
+        """Return the `Target` with which the rules for writes check the copied objects. It has the name in use."""
         converter = self._converter
         old = properties_by_name(converter.old).items()
         renamed = [item | {"name": converter.renames.get(name, name)} for name, item in old]

@@ -3,7 +3,7 @@
 The copy is a temporary class that holds the objects while the class is deleted and created again. An object that
 another program writes is newer than its version in the copy, so the refill writes only missing objects. The cursor is
 saved after each page. A resumed run therefore does not restore objects that were refilled and then deleted. At the end,
-the class is compared with the copy. Both steps stop at an object that has survived the delete of the class.
+the class is compared with the copy. Both steps stop at a stale object, which is left from the deleted class.
 """
 
 from collections import defaultdict
@@ -33,7 +33,7 @@ from weaviate.migration.checks.evidence import (
 )
 from weaviate.migration.checks.index_checks import IndexChecks
 from weaviate.migration.checks.shard_states import ReplicaError, Replicas
-from weaviate.migration.checks.survivors import Survivors
+from weaviate.migration.checks.stale_objects import StaleObjectCheck
 from weaviate.migration.checks.tally import RefillTally
 from weaviate.migration.objects.object_access import ObjectAccess, fingerprint
 from weaviate.migration.objects.object_transfer import ObjectTransfer
@@ -63,7 +63,7 @@ class ClassRefill:
         copy: JsonObject,
         replicas: Replicas,
         transfer: ObjectTransfer,
-        survivors: Survivors,
+        stale_check: StaleObjectCheck,
         tally: RefillTally,
     ) -> None:
         self._connection = connection
@@ -77,9 +77,9 @@ class ClassRefill:
         self._links_last = self._order.name in referred_classes(copy) and (
             has_tenants(copy) or not is_batch_enough(copy)
         )
-        """True if references within the class need their targets, which a later page may have."""
+        """True if references within the class are added in a second pass, because their targets must exist first."""
         self._replicas = replicas
-        self._survivors = survivors
+        self._stale_check = stale_check
         self._tally = tally
         self._earlier: dict[tuple[str | None, str], int | None] = {}
         """The fingerprints of the objects that the class had before this run, by tenant and uuid.
@@ -107,14 +107,14 @@ class ClassRefill:
                 yield from self._fill_tenant(tenant, advance)
         yield from self._tally.end_refill()
 
-    def compare(self, blockers: Collection[str], *, was_away: bool) -> Flow[None]:
+    def compare(self, blockers: Collection[str], *, after_outage: bool) -> Flow[None]:
         """Repair the replicas of the recreated and refilled class, then compare that class with the copy.
 
         The copy is the temporary class from which the class was refilled. If other programs made writes that the refill
         may have lost or undone, they are recorded in the checkpoint. The cleanup then keeps the copy, unless the user
         accepts the risk "writers". For `blockers`, see `wait_until_ready`.
 
-        If the server `was_away` during the refill, this also closes the gaps that a crash has left in an index.
+        With `after_outage`, objects that a crash of the server has left out of a vector index are written again.
         """
         target = yield from self._read_target()
         writes = Writes()
@@ -129,7 +129,7 @@ class ClassRefill:
         yield from self._replicas.repair(target)
         for tenant in (yield from schema_calls.active_tenants(self._copy)):
             if tenant in tenants:
-                yield from self._count_writes(self._access(target, tenant), writes, was_away=was_away)
+                yield from self._count_writes(self._access(target, tenant), writes, after_outage=after_outage)
             else:
                 first_page = yield from self._access(self._copy, tenant).page("", vectors=False)
                 writes.deleted += len(first_page)
@@ -141,9 +141,12 @@ class ClassRefill:
             )
         yield from self._read_target()
 
-    def look_for_survivors(self) -> Flow[None]:
-        """Check the first page of each tenant, since an earlier run may have counted survivors as others' writes."""
-        if not self._survivors.are_possible:
+    def look_for_stale_objects(self) -> Flow[None]:
+        """Raise `StaleObjectError` if the first page of a tenant has objects of the deleted class.
+
+        An earlier run may have taken these objects for writes of other programs.
+        """
+        if not self._stale_check.are_possible:
             return
         target = yield from self._read_target()
         tenants = yield from activate_tenants(target, self._keeper)
@@ -151,10 +154,13 @@ class ClassRefill:
         for tenant in sorted({*tenants} & {*copied_tenants}):
             found = yield from self._access(target, tenant).page("", vectors=False)
             copies = yield from self._access(self._copy, tenant).page("", vectors=False)
-            yield from self._survivors.check(found, copies, tenant)
+            yield from self._stale_check.check(found, copies, tenant)
 
     def _access(self, definition: JsonObject, tenant: str | None, after: str = "") -> ObjectAccess:
-        """Return an access that checks the shards, because the saved cursor never returns to a short page."""
+        """Return an `ObjectAccess` that raises if a shard is unavailable.
+
+        A page would otherwise lack that shard's objects, and the saved cursor never returns to a page.
+        """
         shards = ShardCheck(self._connection, definition["class"], tenant, definition)
         return ObjectAccess(definition, tenant, after, transfer=self._transfer, shards=shards)
 
@@ -170,9 +176,9 @@ class ClassRefill:
         try:
             yield from self._replicas.repair(target)
         except ReplicaError as error:
-            # Wait for a node that may come back with survivors, because overwriting them would hide its old indexes.
+            # Wait for a node that may come back with stale objects. Overwriting them would hide its old indexes.
             # Otherwise fill the class anyway: `compare` reports replicas that differ.
-            if error.may_pass and self._survivors.are_possible:
+            if error.may_pass and self._stale_check.are_possible:
                 raise
         if not has_tenants(target) and self._is_at_start:
             identity = yield from identify(target)
@@ -206,14 +212,14 @@ class ClassRefill:
             )
         return found
 
-    def _count_writes(self, target: ObjectAccess, writes: Writes, *, was_away: bool) -> Flow[None]:
+    def _count_writes(self, target: ObjectAccess, writes: Writes, *, after_outage: bool) -> Flow[None]:
         """Add to `writes` the objects that are new, changed or missing in `target`, compared with the copy.
 
         The copy is the temporary class from which the recreated class was refilled.
         """
         copy = self._access(self._copy, target.tenant)
         while pairs := (yield from copy.next_pairs(target, vectors=True)):
-            yield from self._survivors.check(pairs.copies, pairs.originals, target.tenant)
+            yield from self._stale_check.check(pairs.copies, pairs.originals, target.tenant)
             contents = {uuid: copy.content(item) for uuid, item in pairs.originals.items()}
             unequal = yield from target.unequal(contents, pairs.copies)
             for uuid in unequal:
@@ -223,7 +229,7 @@ class ClassRefill:
                     writes.changed += 1
             writes.added += len(pairs.surplus)
             self.compared[target.tenant].extend(contents.keys() & pairs.copies.keys())
-            if was_away:
+            if after_outage:
                 own = omit(contents, *unequal)
                 may_overwrite = not self._keeper.state.is_contended
                 yield from self._indexes.check_refill(target, own, own, may_overwrite=may_overwrite)
@@ -262,7 +268,7 @@ class ClassRefill:
         target = self._access(self._target, tenant)
         while page := (yield from copy.next_page(vectors=True)):
             present = yield from target.read(page)
-            yield from self._survivors.check(present, page, tenant)
+            yield from self._stale_check.check(present, page, tenant)
             yield from self._fill_page({uuid: copy.content(item) for uuid, item in page.items()}, present, target)
             yield from self._tally.note_read(tenant, page)
             yield from self._save_position(target, page)

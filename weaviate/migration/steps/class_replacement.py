@@ -35,7 +35,7 @@ from weaviate.migration.checkpoints import (
 )
 from weaviate.migration.checks import refill_checks, shard_states, vector_queues
 from weaviate.migration.checks.shard_states import ReplicaError, Replicas
-from weaviate.migration.checks.survivors import SurvivorError
+from weaviate.migration.checks.stale_objects import StaleObjectError
 from weaviate.migration.gate import Gate, delete_if_half_created
 from weaviate.migration.migration_plan import LOG, ApplyOptions, ClassPlan
 from weaviate.migration.objects.object_access import ObjectAccess
@@ -138,7 +138,10 @@ class ClassReplacement:
         return self._keeper.check_unless_recent()
 
     def expect_late_delete(self) -> Flow[None]:
-        """Never delete the copy if the interrupted run may still have a delete of the source class in flight."""
+        """Record that the copy must be kept, if the interrupted run may still have a delete of the source in flight.
+
+        That delete could land after the switch, and remove the new class.
+        """
         if self._keeper.state.phase != "switch" or self._connection.is_in_process:
             return
         inventory = yield from read_inventory(self._version)
@@ -176,7 +179,7 @@ class ClassReplacement:
             if not is_new:  # the settings of the source may have changed since the last run
                 yield from change_by_calls(definition, self._version)
             yield from check_settings(wanted, order.copy, self._version)
-            yield from self._switch.rehearse()
+            yield from self._switch.check_alias_permissions()
             copy = yield from self._gate.check_classes()
             if order.refills and order.name != order.source:  # find the limit of collections before objects are copied
                 with suppress(UnexpectedStatusCodeException):  # the switch checks again, and outlasts an outage
@@ -288,7 +291,7 @@ class ClassReplacement:
                 self.state = yield from self._resume()
             while self.state is not State.SWITCHED:
                 self.state = yield from self._step()
-        except SurvivorError:
+        except StaleObjectError:
             self.state = State.REFILLING
             raise
         finally:
@@ -326,7 +329,7 @@ class ClassReplacement:
     def _resume(self) -> Flow[State]:
         """Return the state in which the switch continues once the source is out of use, according to the checkpoint."""
         self.state = resumed_state(self._keeper.state, is_source_in_use=False)  # for the message of an error
-        yield from self._mirror.survivors.resume()  # may restart the refill
+        yield from self._mirror.stale_check.resume()  # may restart the refill
         return resumed_state(self._keeper.state, is_source_in_use=False)
 
     def _begin_switch(self) -> Flow[None]:
@@ -358,7 +361,7 @@ class ClassReplacement:
                 yield from refill_checks.check_creation(self._keeper.state, copy)
                 if empty_rq.rq_vectors(copy) or shard_states.sq_vectors(copy):
                     yield from self._keeper.save(format=LASTING_MARK_FORMAT)
-            yield from self._mirror.survivors.save()
+            yield from self._mirror.stale_check.save()
             if self.order.refills:
                 yield from self._gate.tally.save()
             identity = None if self.order.refills else self._gate.copy_identity
@@ -371,9 +374,9 @@ class ClassReplacement:
         raise self._unstable_source_error()
 
     def begin_wait(self) -> Flow[KeptClassWait]:
-        """Return the wait that must be over before `clean_up`, which makes a kept class writable.
+        """Start and return the wait for writes in flight to a kept class. Call `clean_up` only when it is over.
 
-        Local mode needs no wait, because it answers one request at a time.
+        There is no wait if no class is kept, or in local mode, which answers one request at a time.
         """
         order = self.order
         connection = self._connection
@@ -578,7 +581,7 @@ class ClassReplacement:
         copy = inventory.classes[order.copy]
         refill = yield from self._resume_refill(copy)
         if order.name in inventory.classes and (checkpoint.doubt or checkpoint.keeps_copy):
-            yield from refill.look_for_survivors()
+            yield from refill.look_for_stale_objects()
             return
         with self._bar(f"{order.name}: refill") as advance:
             yield from refill.run(advance)
@@ -598,11 +601,11 @@ class ClassReplacement:
         return inventory
 
     def _resume_refill(self, copy: JsonObject) -> Flow[ClassRefill]:
-        survivors = self._mirror.survivors
+        stale_check = self._mirror.stale_check
         tally = self._gate.tally
         yield from tally.resume()
         return ClassRefill(
-            self._connection, self._patience, self._keeper, copy, self._replicas, self._transfer, survivors, tally
+            self._connection, self._patience, self._keeper, copy, self._replicas, self._transfer, stale_check, tally
         )
 
     def _compare_and_flush(self, refill: ClassRefill, copy: JsonObject) -> Flow[None]:
@@ -615,14 +618,17 @@ class ClassReplacement:
             yield Pause(self._watch_seconds)
         for _ in range(_ROUNDS):
             outages = connection.outages.count
-            yield from refill.compare(self._blockers, was_away=outages != self._checked_outages)
+            yield from refill.compare(self._blockers, after_outage=outages != self._checked_outages)
             self._checked_outages = outages
             yield from self._flush(copy | {"class": self.order.name}, refill.compared)
             if connection.outages.count == outages or not checks_indexes(connection):
                 return
 
     def _flush(self, definition: JsonObject, uuids: Mapping[str | None, Collection[str]]) -> Flow[None]:
-        """Flush the indexes. Lost vectors show an unseen outage, after which the next round repairs them."""
+        """Flush the vector indexes of a class to disk, and check that they have not lost vectors.
+
+        Lost vectors show a crash that the client did not notice. It is recorded, so that the next round repairs them.
+        """
         connection, name = self._connection, definition["class"]
         level = ObjectAccess(definition, None).level  # only at ALL does the response wait for each replica
         yield from flush_indexes(connection, name, uuids, level, definition)

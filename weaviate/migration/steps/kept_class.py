@@ -1,8 +1,8 @@
-"""The time after the switch for which a class that the user keeps with `keep_old` stays read-only.
+"""Wait for writes in flight after a switch, before an old class that is kept with `keep_old` becomes writable again.
 
-The server resolves an alias when a request arrives, but checks for a read-only shard only when it stores the object.
-So a write can reach the old class long after the alias has moved. A writable class would store and acknowledge that
-write, and the new class would lack it. No request shows whether a write is in flight, so every such run waits.
+The server resolves an alias when a request arrives, but checks for a read-only shard only when it stores the object. So
+a write can reach the old class long after the alias has moved. A writable class would store and acknowledge that write,
+and the new class would lack it. No request shows whether a write is in flight, so every such run waits.
 """
 
 from collections.abc import Callable, Mapping
@@ -42,7 +42,7 @@ def seconds_in_flight(definition: JsonObject, version: tuple[int, ...], *, is_cl
 
 
 class KeptClassWait:
-    """The wait until the writes in flight to the source of `order` have failed. It is over unless it has begun."""
+    """Times how long a kept class stays read-only, so that writes in flight fail. Without `begin`, there is no wait."""
 
     def __init__(self, order: CopyOrder, clock: Callable[[], float]) -> None:
         self._order = order
@@ -81,7 +81,7 @@ def was_moved_back(checkpoint: Checkpoint, inventory: Inventory) -> bool:
 
 
 def wait_for_any(waits: Mapping[str, KeptClassWait]) -> Flow[str]:
-    """Wait until one of the waits is over, and return its key. No class stays read-only because of another one."""
+    """Wait until one of the waits is over, and return its key. So each class becomes writable as early as it can."""
     while True:
         for name, wait in waits.items():
             if (yield from wait.is_over()):

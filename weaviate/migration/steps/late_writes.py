@@ -1,4 +1,4 @@
-"""Writes that come too late: those of a run that was taken over, and those that got no response and may still land."""
+"""Guard against late writes: those of a run that was taken over, and those that got no response and may still land."""
 
 from collections.abc import Callable, Iterable
 from dataclasses import replace
@@ -15,7 +15,7 @@ from weaviate.migration.checkpoints import SERVER_ERRORS
 
 
 def while_owner[T](flow: Flow[T], check_owner: Callable[[], Flow[None]]) -> Flow[T]:
-    """Run a flow, and before each of its writes `check_owner()`, which raises if another run has taken over."""
+    """Run a flow, and call `check_owner()` before each of its writes. That raises if another run has taken over."""
 
     def send(step: FlowStep) -> Flow[Response]:
         if isinstance(step, Concurrent):
@@ -32,7 +32,7 @@ def while_owner[T](flow: Flow[T], check_owner: Callable[[], Flow[None]]) -> Flow
 
 
 class UnansweredWrites:
-    """Records the writes of a run for which the client or a proxy stopped waiting, even if a retry succeeded."""
+    """Records the writes of a run that got no response, even if a retry succeeded. They may still land later."""
 
     def __init__(self, clock: Callable[[], float]) -> None:
         self._clock = clock

@@ -4,7 +4,8 @@ The objects are already in the copy, a new class with the wanted definition. The
 copy, or a recreated class that is then filled from the copy.
 
 The server can't do that atomically. While the name is free, any write lets auto-schema create a class with that name,
-and the server acknowledges the write. The objects of this stray class are moved to the copy, and the switch is retried.
+and the server acknowledges the write. The objects of this conflicting class are moved to the copy, and the switch is
+retried.
 """
 
 from weaviate._core.definitions import has_tenants, vectors_by_name
@@ -13,7 +14,7 @@ from weaviate._server.catalog import Inventory, read_inventory
 from weaviate.connect.flow import Flow, Pause, concurrently
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration.checkpoints import CheckpointKeeper, IncompleteError
-from weaviate.migration.checks.evidence import stray_vectors
+from weaviate.migration.checks.evidence import auto_schema_vectors
 from weaviate.migration.checks.refill_checks import create_successor
 from weaviate.migration.checks.shard_states import Replicas
 from weaviate.migration.gate import Gate, delete_if_half_created
@@ -31,7 +32,7 @@ _CLAIM_SECONDS = 0.025
 _MOST_CLAIMS = 8
 
 _SETTLE_SECONDS = 0.05
-"""The pause for writes in flight to a stray class. It is short, because queries miss the old objects meanwhile."""
+"""The pause for writes in flight to a conflicting class. It is short, since queries miss the old objects meanwhile."""
 
 
 class NameSwitch:
@@ -48,7 +49,7 @@ class NameSwitch:
         self._order = keeper.state.order
         self._is_freeing = False
 
-    def rehearse(self) -> Flow[None]:
+    def check_alias_permissions(self) -> Flow[None]:
         """Create, move and delete a temporary alias, to detect a missing permission before the source is deleted."""
         if not self._order.refills:
             yield from self._gate.delete_temporary_alias()
@@ -84,9 +85,9 @@ class NameSwitch:
                 continue
             found = inventory.classes.get(order.name)
             if found is not None and not order.is_refilled(found):
-                yield from self._remove_stray(found, is_hidden=order.name in inventory.aliases)
+                yield from self._remove_conflicting(found, is_hidden=order.name in inventory.aliases)
             elif found is not None or order.name in inventory.aliases:
-                if not (yield from self._has_late_stray()):
+                if not (yield from self._has_hidden_conflict()):
                     yield from self._move_aliases(inventory)
                     return
             else:
@@ -139,7 +140,7 @@ class NameSwitch:
             else:
                 return None
 
-    def _has_late_stray(self) -> Flow[bool]:
+    def _has_hidden_conflict(self) -> Flow[bool]:
         """Return True if auto-schema created a class with the same name as the new alias, which hides that class.
 
         Both can exist because the server checks a name before it queues the schema change.
@@ -152,35 +153,33 @@ class NameSwitch:
         inventory = yield from read_inventory(self._version)
         return order.name in inventory.classes
 
-    def _remove_stray(self, stray: JsonObject, *, is_hidden: bool) -> Flow[None]:
-        """Save the objects of the class `stray` in the copy, then delete `stray`.
+    def _remove_conflicting(self, conflicting: JsonObject, *, is_hidden: bool) -> Flow[None]:
+        """Save the objects of a class that another program created during the switch, then delete that class.
 
-        `stray` is a class that another program created under the migrated name, usually by auto-schema, while the name
-        was free. The copy is the new class with the migrated objects. `is_hidden` is True if an alias has the same name
-        as `stray`.
+        The objects go to the copy, the new class with the migrated objects. `is_hidden` is True if an alias has the
+        same name as the conflicting class.
         """
         name = self._order.name
-        if is_hidden:  # the name leads to the copy, so the stray class is read through a temporary alias
+        if is_hidden:  # the name leads to the copy, so the class is read through a temporary alias
             yield from self._gate.delete_temporary_alias()
             yield from schema_calls.create_alias(self._order.temporary_alias, name)
-            stray = stray | {"class": self._order.temporary_alias}
-        copy, rescued = yield from self._rescue(stray)
-        delete = self._gate.delete_stray(stray, rescued)
+            conflicting = conflicting | {"class": self._order.temporary_alias}
+        copy, saved = yield from self._save_objects(conflicting)
+        delete = self._gate.delete_stray(conflicting, saved)
         if is_hidden:
             yield from delete
         else:
             yield from self._replace(delete, copy)
 
-    def _rescue(self, stray: JsonObject) -> Flow[tuple[JsonObject, dict[str, JsonObject]]]:
-        """Make the class `stray` read-only, and write its objects to the copy.
+    def _save_objects(self, conflicting: JsonObject) -> Flow[tuple[JsonObject, dict[str, JsonObject]]]:
+        """Make a class that another program created during the switch read-only, and write its objects to the copy.
 
-        `stray` is a class that another program created under the migrated name while the name was free. The copy is the
-        new class with the migrated objects. Returns the definition of the copy, and the objects of `stray` by uuid.
+        Returns the definition of the copy, and the objects of the conflicting class by uuid.
         """
         order = self._order
-        vectors = vectors_by_name(stray).keys()
+        vectors = vectors_by_name(conflicting).keys()
         unplanned_vectors = vectors - {*order.kept_vectors.values(), *order.drops}
-        if has_tenants(stray) or (len(vectors) > 1 and unplanned_vectors):
+        if has_tenants(conflicting) or (len(vectors) > 1 and unplanned_vectors):
             raise MigrationError(
                 f"another program has created {order.name} during the switch. The old objects are safe in "
                 f"{order.copy}, and only {order.name} has the later writes: pause its writers and export it with "
@@ -188,35 +187,35 @@ class NameSwitch:
             )
         if self._keeper.state.has_deletes or (yield from schema_calls.may_have_several_nodes()):
             yield from self._keeper.save(doubt="another program created an empty class with its name during the switch")
-        if stray["class"] == order.name:
-            yield from self._replicas.repair(stray)
-        shards = yield from self._stop_writes(stray)
-        rescued: dict[str, JsonObject] = {}
+        if conflicting["class"] == order.name:
+            yield from self._replicas.repair(conflicting)
+        shards = yield from self._stop_writes(conflicting)
+        saved: dict[str, JsonObject] = {}
         while True:
             yield from self._keeper.check()
-            definition = yield from schema_calls.read_class(stray["class"])
-            stray = definition | {"class": stray["class"]}  # keep the name, which may be the temporary alias
-            copy = yield from adopt_properties(stray, order)
-            objects = yield from self._gate.read_stray(stray)
-            changed = {uuid: item for uuid, item in objects.items() if rescued.get(uuid) != item}
+            definition = yield from schema_calls.read_class(conflicting["class"])
+            conflicting = definition | {"class": conflicting["class"]}  # the name may be the temporary alias
+            copy = yield from adopt_properties(conflicting, order)
+            objects = yield from self._gate.read_stray(conflicting)
+            changed = {uuid: item for uuid, item in objects.items() if saved.get(uuid) != item}
             if not changed:
-                return copy, rescued
-            if failed := (yield from self._merge(changed, stray, copy)):
+                return copy, saved
+            if failed := (yield from self._merge(changed, conflicting, copy)):
                 yield from schema_calls.set_shards(order.name, shards, "READY")
                 raise MigrationError(
                     f"objects that were written during the switch don't fit the new class. The others are safe in "
-                    f"{order.copy}. Correct or delete these in {stray['class']}, then apply the schema again",
+                    f"{order.copy}. Correct or delete these in {conflicting['class']}, then apply the schema again",
                     {(None, uuid): reason for uuid, reason in failed.items()},
                 )
-            rescued = objects
+            saved = objects
 
-    def _stop_writes(self, stray: JsonObject) -> Flow[list[str]]:
-        """Make the class `stray` read-only, wait until the server reports that status, and return its shard names.
+    def _stop_writes(self, conflicting: JsonObject) -> Flow[list[str]]:
+        """Make a class that another program created during the switch read-only, and return its shard names.
 
-        `stray` is a class that another program created under the migrated name while the name was free.
+        Waits until the server reports that status.
         """
         for _ in range(_ATTEMPTS):
-            shards = yield from schema_calls.read_shards(stray["class"])
+            shards = yield from schema_calls.read_shards(conflicting["class"])
             if set(shards.values()) == {"READONLY"}:
                 return list(shards)
             yield from schema_calls.set_shards(self._order.name, shards, "READONLY")
@@ -226,18 +225,18 @@ class NameSwitch:
             f"objects are safe in {self._order.copy}: check that all nodes are up, then apply the schema again"
         )
 
-    def _merge(self, objects: dict[str, JsonObject], stray: JsonObject, copy: JsonObject) -> Flow[dict[str, str]]:
-        """Convert objects of the class `stray` and write them to the copy. Return the reason for each uuid that failed.
+    def _merge(self, objects: dict[str, JsonObject], conflicting: JsonObject, copy: JsonObject) -> Flow[dict[str, str]]:
+        """Write objects of a class that another program created during the switch to the copy, with converted values.
 
-        `stray` is a class that another program created under the migrated name while the name was free. The copy is the
-        new class with the migrated objects.
+        Returns the reason for each uuid that failed.
         """
         order = self._order
         target = ObjectAccess(copy, None, transfer=self._gate.stray_transfer)
-        converter = ObjectConverter(stray, copy, stray_vectors(order, stray, copy), order.renames, order.drops)
+        vectors = auto_schema_vectors(order, conflicting, copy)
+        converter = ObjectConverter(conflicting, copy, vectors, order.renames, order.drops)
         contents, failed = convert_all(converter, objects)
         for uuid, content in contents.items():
-            if stray["class"] == self._order.temporary_alias:  # programs already write to the copy: keep newer versions
+            if conflicting["class"] == order.temporary_alias:  # programs already write to the copy: keep newer versions
                 stored = yield from target.read([uuid])
                 if stored and stored[uuid]["lastUpdateTimeUnix"] >= objects[uuid]["lastUpdateTimeUnix"]:
                     continue

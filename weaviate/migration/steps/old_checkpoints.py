@@ -39,12 +39,13 @@ def take_over_and_upgrade(keeper: CheckpointKeeper, version: tuple[int, ...]) ->
 
 
 def _with_identity(state: Checkpoint, written_at: int) -> Checkpoint:
-    """Add the identity of the successor, if an earlier release filled that class without storing one.
+    """Return a checkpoint with an identity for the new class, if an earlier release filled it without storing one.
 
-    The successor had its objects when the checkpoint was last written, so that timestamp can serve as the identity. The
-    next write of the checkpoint overwrites the timestamp, so that write has to store it.
+    An identity tells that class from a later one with the same name. The class had its objects when the checkpoint was
+    last written, so the time `written_at` can serve as one. The next write of the checkpoint overwrites that time, so
+    that write has to store it.
 
-    If the earlier run saw writes of other programs, the timestamp proves nothing: they may have replaced the class.
+    If the earlier run saw writes of other programs, the time proves nothing: they may have replaced the class.
     """
     is_filled = any(state.refilled_to) if state.order.refills else state.phase != "copy"
     if state.refilled_shards or state.doubt or not is_filled:

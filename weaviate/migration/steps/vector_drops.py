@@ -42,7 +42,7 @@ def vectors_to_drop(wanted: WantedClass, stored: JsonObject) -> list[str]:
 def why_drop_needs_copy(
     stored: JsonObject, planned: JsonObject, version: tuple[int, ...], options: ApplyOptions
 ) -> Flow[str | None]:
-    """Return the sentence of a plan that says why a class can't lose vectors in place, or None. Changes nothing."""
+    """Return the reason why vectors of a class can't be dropped in place, or None if they can. Changes nothing."""
     if version < _FIRST_VERSION:
         return "From Weaviate 1.40 on, a named vector is dropped without a copy."
     if options.keep_old or options.backup is not None:
@@ -73,9 +73,10 @@ def _orphaned_modules(stored: JsonObject, planned: JsonObject) -> set[str]:
 
 
 def describe_drop(vectors: Collection[str], stored: JsonObject) -> str:
-    """Return what other programs notice of a drop in place from the class `stored`.
+    """Return the warning for a plan that drops these vectors of the class `stored` in place.
 
-    The server copies an object's own vectors into a patch, also a dropped one, and then finds no index for it:
+    Updates of objects can fail meanwhile. The server copies an object's own vectors into a patch, including a dropped
+    one, and then finds no index for it:
     https://github.com/weaviate/weaviate/blob/v1.41.3/usecases/objects/merge.go#L273-L290
     """
     declared = vectors_by_name(stored)

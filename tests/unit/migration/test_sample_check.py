@@ -12,7 +12,7 @@ import weaviate
 from tests.support.migrations import OLD, WANTED
 from tests.support.stand_ins import Clock, ScriptedLocalMode, ScriptedTransport, answer, connection_over
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException, WeaviateConnectionError
-from weaviate.migration.checks.witness import Witness
+from weaviate.migration.checks.sample_check import SampleCheck
 from weaviate.migration.objects.value_conversion import ObjectConverter
 from weaviate.schema import Schema
 
@@ -219,7 +219,7 @@ def test_a_reference_that_is_added_without_a_new_update_time_is_no_difference():
     assert not server.events
 
 
-# The witness alone, with the responses of replicas and of several pages.
+# The check alone, with the responses of replicas and of several pages.
 
 LINK = {"by": [{"beacon": f"weaviate://localhost/Author/{FIRST}"}]}
 
@@ -229,15 +229,15 @@ def article(properties, time=1):
 
 
 def differences(listed, responses, factor=1):
-    """Return what the witness finds for an object whose copy has no references, and the targets of its requests."""
+    """Return what the check finds for an object whose copy has no references, and the targets of its requests."""
     by = {"name": "by", "dataType": ["Author"]}
     definition = {"class": "Article", "properties": [by], "replicationConfig": {"factor": factor}}
     transport = ScriptedTransport([answer(200, body) for body in [*responses, article({})]])
-    run, witness = connection_over(transport).run, Witness()
-    witness.note("ada", [FIRST], {FIRST: listed}, {FIRST: article({})})
-    witness.note("ada", [], {}, {})  # a later page
-    originals = run(witness.read_originals(definition))
-    found = run(witness.differences(originals, ObjectConverter(definition, definition, {}, {}), definition))
+    run, check = connection_over(transport).run, SampleCheck()
+    check.note("ada", [FIRST], {FIRST: listed}, {FIRST: article({})})
+    check.note("ada", [], {}, {})  # a later page
+    originals = run(check.read_originals(definition))
+    found = run(check.differences(originals, ObjectConverter(definition, definition, {}, {}), definition))
     return list(found.values()), [request.target for request in transport.requests]
 
 

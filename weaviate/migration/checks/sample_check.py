@@ -1,7 +1,7 @@
-"""A second witness for a copy: a sample of its objects is read by uuid, which is not how they were copied.
+"""Verify a copy a second time, by reading a sample of its objects by uuid.
 
 A copy is made from the server's list of objects, and compared through that list. Whatever the list leaves out is then
-missing on both sides, so they look equal.
+missing on both sides, so they look equal. A read by uuid does not depend on the list.
 """
 
 from collections.abc import Iterable, Mapping
@@ -23,7 +23,7 @@ SAMPLE_SIZE = 32
 _REQUESTS_AT_ONCE = 8
 
 MISREAD = "the server lists objects without some of their values or vectors"
-"""The cause of the differences that a `Witness` finds, for messages."""
+"""The cause of the differences that a `SampleCheck` finds, for messages."""
 
 
 class _Versions(NamedTuple):
@@ -34,11 +34,11 @@ class _Versions(NamedTuple):
     copy: int | None
 
 
-class Witness:
-    """Keeps a sample of the objects that a comparison has found equal, and compares these again by other reads.
+class SampleCheck:
+    """Keeps a sample of the objects that a comparison has found equal, and compares them again by uuid.
 
     Only the very same versions are compared again, so neither a write nor a stale replica counts as a difference. An
-    object that is gone does not count either: whether objects exist is up to the first comparison.
+    object that is gone does not count either: the first comparison decides whether objects exist.
     """
 
     def __init__(self) -> None:
@@ -60,7 +60,10 @@ class Witness:
         }
 
     def read_originals(self, source: JsonObject, size: int = SAMPLE_SIZE) -> Flow[dict[Place, JsonObject]]:
-        """Return the unchanged originals of the sample. The tenants take turns, so that a large one can't fill it."""
+        """Read up to `size` objects of the sample from the source, and return those that have not changed since.
+
+        The objects are taken from each tenant in turn, so that a large tenant can't fill the sample.
+        """
         turns = {(tenant, uuid): turn for tenant, known in self._equal.items() for turn, uuid in enumerate(known)}
         places = nsmallest(size, turns, key=lambda place: (turns[place], _rank(place[0] or "")))
         return _run_all({place: self._read_original(source, *place) for place in places})
@@ -72,9 +75,9 @@ class Witness:
         target: JsonObject,
         listed_by: ObjectTransfer | None = None,
     ) -> Flow[dict[Place, str]]:
-        """Return a text for each of the originals that, once converted, differs from its copy in the class `target`.
+        """Compare originals with their copies in the class `target`, and describe each difference by tenant and uuid.
 
-        With `listed_by`, the copies are read from the list, as that transfer will read them to copy them once more.
+        The copies are read by uuid. With `listed_by`, they are read from the list instead, as a refill will read them.
         """
         flows: dict[Place, Flow[str | None]] = {}
         for (tenant, uuid), original in originals.items():
@@ -115,9 +118,9 @@ class Witness:
 
 
 def sample(names: Iterable[str]) -> list[str]:
-    """Return some of the uuids or tenants, regardless of their order and of the nodes that have them.
+    """Return up to `SAMPLE_SIZE` of these uuids or tenants, chosen by their hashes.
 
-    Each run chooses the same ones, so that repeating a run does not get it past the witness.
+    Each run chooses the same ones, so a run that has failed the check can't pass it by being repeated.
     """
     return nsmallest(SAMPLE_SIZE, names, key=_rank)
 
