@@ -1,6 +1,6 @@
 """The oracle: what a drawn query must return, when it may warn, and when it may be refused.
 
-docs/reference/queries.md and server-bugs.md describe these rules for users.
+docs/reference/query-rules.md and server-bugs.md describe these rules for users.
 """
 
 import json

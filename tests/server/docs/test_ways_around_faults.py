@@ -205,7 +205,7 @@ def test_an_ascending_sort_causes_no_shard_error(client, make_class, weaviate_ur
 
 @pytest.mark.since("1.24", usually=["1.24", "1.37"])
 def test_the_example_of_a_consistency_level_runs_on_a_class_without_replicas(client, make_class, tmp_path):
-    page = ROOT / "docs" / "reference" / "queries.md"
+    page = ROOT / "docs" / "reference" / "query-rules.md"
     [example] = (text for _, code in blocks(page) if "with_consistency_level" in (text := "\n".join(code)))
     name = make_class(prop("title", "text"))
     fill(client, name, [{"title": "Tides"}])
