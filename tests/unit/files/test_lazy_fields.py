@@ -137,3 +137,39 @@ def test_an_iterator_that_raises_in_a_serializer_fails_its_row(books):
 
     assert "invalid literal" in result.failed[0].reason
     assert books.column("title") == ["Eels"]
+
+
+class Counted(BaseModel):
+    words: Any = Field(exclude=True, alias="tags")
+
+    @computed_field
+    @property
+    def tags(self) -> list[str]:
+        return list(self.words)
+
+
+@pytest.mark.parametrize("inner", [UntypedSerialized, Counted])
+def test_an_iterator_that_a_function_of_a_nested_model_reads_keeps_its_items(books, inner):
+    class Outer(BaseModel):
+        volumes: list[inner]
+
+    books.load([Outer(volumes=[inner(title="Tides", tags=iter(["sea"]))])])
+
+    assert [volume["tags"] for [volume] in books.column("volumes")] == [["sea"]]
+
+
+def test_an_update_calls_no_unused_computed_field_of_a_model_with_a_nested_one(books):
+    class Outer(BaseModel):
+        title: str
+        volume: Listed
+
+        @computed_field
+        @property
+        def price(self) -> float:
+            raise ValueError("the shop is closed")
+
+    books.load([{"title": "Tides", "volume": {"title": "One"}}], uuid="title")
+
+    books.client.batch.update_objects("Book", [Outer(title="Tides", volume=Listed(title="Two"))], uuid="title")
+
+    assert [volume["title"] for volume in books.column("volume")] == ["Two"]

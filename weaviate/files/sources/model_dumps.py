@@ -1,10 +1,12 @@
 """Dumps the pydantic models of a job, which reads a list several times, although an iterator can be read only once."""
 
 from collections.abc import Collection
+from functools import lru_cache
 
-from weaviate._given.user_models import model_properties
+from weaviate._given.user_models import is_pydantic, model_properties
 from weaviate.files.import_report import ROW_ERRORS
-from weaviate.types import ClassName, JsonObject
+from weaviate.files.values.table_cells import PLAIN_TYPES
+from weaviate.types import ClassName, JsonObject, is_list_or_tuple, is_mapping
 
 
 class ModelDumps:
@@ -22,8 +24,9 @@ class ModelDumps:
         first = self._first.get(id(item), {})
         if isinstance(first, Exception):
             raise first
-        # A serializer or a computed field reads the iterator of a field before the conversion can see it.
-        iterators = [each for each in getattr(item, "__dict__", {}).values() if hasattr(each, "__next__")]
+        # A serializer or a computed field reads an iterator before the conversion can see it, at any depth of a field.
+        fields = vars(item).values() if _calls_functions(item.__class__) else ()
+        iterators: list[object] = [each for each in fields if _may_hold_iterator(each)]
         try:
             values = model_properties(
                 item, self._class_name, only_given=only_given, computed=computed, iterators=iterators
@@ -36,3 +39,17 @@ class ModelDumps:
             return values
         self._first[id(item)] = values | first  # reads can differ in their fields
         return {name: first.get(name, value) for name, value in values.items()}
+
+
+@lru_cache(maxsize=256)
+def _calls_functions(model: type) -> bool:
+    """Return True if a model, or one inside it, may have a serializer or a computed field."""
+    schema = repr(getattr(model, "__pydantic_core_schema__", None))
+    return "'serialization': " in schema or "'computed-field'" in schema
+
+
+def _may_hold_iterator(value: object) -> bool:
+    """Return True for an iterator, or a container that may hold one. Looks no deeper, because models can be cyclic."""
+    if is_mapping(value) or is_list_or_tuple(value):
+        return not PLAIN_TYPES.issuperset(map(type, value.values() if is_mapping(value) else value))
+    return hasattr(value, "__next__") or is_pydantic(value)
