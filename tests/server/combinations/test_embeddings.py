@@ -11,9 +11,9 @@ from tests.support.servers import NEWEST
 
 
 @pytest.mark.exhaustive
-@pytest.mark.smoke
-def test_each_object_has_the_vector_of_its_text():
-    failures = list(failing_cases(MEMORY, seeds=range(25)))
+@pytest.mark.parametrize("seeds", [pytest.param(range(8), marks=pytest.mark.smoke), range(8, 25)], ids=["few", "more"])
+def test_each_object_has_the_vector_of_its_text(seeds):
+    failures = list(failing_cases(MEMORY, seeds=seeds))
 
     assert not failures, "\n".join(failures)
 

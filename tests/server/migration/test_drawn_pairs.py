@@ -41,7 +41,9 @@ def test_a_pair_is_migrated_on_a_server(server, models, version, seed):
         assert check_migration(client, Pair(seed, version, models)) == FINISHED
 
 
-@pytest.mark.parametrize("seed", range(10))
+@pytest.mark.parametrize(
+    "seed", [*range(3), *(pytest.param(seed, marks=pytest.mark.exhaustive) for seed in range(3, 10))]
+)
 def test_a_pair_is_migrated_in_local_mode(local_client, models, seed):
     assert check_migration(local_client, Pair(seed, local_mode.VERSION, models)) == FINISHED
 

@@ -53,7 +53,7 @@ def cells(path, separator):
     return [cell for row in csv.reader(lines, delimiter=separator) for cell in row]
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.exhaustive) for seed in (1, 2))])
 @pytest.mark.parametrize(
     ("path", "options"),
     [
