@@ -211,6 +211,29 @@ def test_giving_up_keeps_the_copy_while_a_delete_of_the_class_may_land(way):
     assert uuids_by_class(scene) == {"Article": {ONE, TWO}, "Article_v2": {ONE, TWO}}
 
 
+@pytest.mark.parametrize("way", ["new alias", "refill"])
+def test_a_run_reports_no_success_if_its_delete_lands_while_it_verifies_the_copy_again(way):
+    scene, held = Scene(way), []
+    failure = answer(500, {"error": [{"message": "boom"}]})
+
+    def script(request, send):
+        if not held and text_of(request).startswith(DELETE_OF_CLASS):
+            held.append(request)
+            for shard in scene.client.schema.get_class_shards("Article"):  # as in a restart of the node
+                scene.client.schema.update_class_shard("Article", "READY", shard["name"])
+            return failure
+        if len(held) == 1 and request.method == "PUT" and "READONLY" in text_of(request):
+            held.append(request)
+            scene.client.schema.delete_class("Article")
+            return failure
+        return send(request)
+
+    with pytest.raises(MigrationError, match=r"Article was deleted or replaced while it was copied\. Keep Article_v2"):
+        Worker(scene, script).apply()
+
+    assert uuids_by_class(scene)["Article_v2"] == {ONE, TWO}
+
+
 def test_a_run_that_resumes_after_the_delete_has_landed_leaves_nothing_behind():
     scene = Scene("refill")
     kill_at(scene, AFTER_REFILL)

@@ -323,7 +323,12 @@ class ClassReplacement:
                 yield from self._restore_description()
                 self._switched_at = self._connection.clock()
                 return State.SWITCHED
-            case State.SWITCHED | State.RESET | State.ABANDONED:
+            case State.ABANDONED:  # an unconfirmed delete has landed while the copy was verified again
+                raise MigrationError(
+                    f"{self.order.source} was deleted or replaced while it was copied. Keep {self.order.copy}, which "
+                    "has the objects that were copied until then, and apply the schema again to see how to go on"
+                )
+            case State.SWITCHED | State.RESET:
                 raise AssertionError(f"{self.state} has no step")
 
     def _resume(self) -> Flow[State]:

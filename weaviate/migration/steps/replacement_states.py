@@ -32,7 +32,7 @@ class State(Enum):
     RESET = auto()
     """Another program has deleted or replaced the complete class, so the next attempt refills it from the start."""
     ABANDONED = auto()
-    """The copy was discarded, another run has taken over, or another program has replaced the source."""
+    """The copy was discarded, another run has taken over, or the source is gone before its copy was verified."""
 
     @property
     def is_in_use(self) -> bool:
@@ -52,6 +52,8 @@ def resumed_state(checkpoint: Checkpoint, *, is_source_in_use: bool) -> State:
     """
     if is_source_in_use:
         return State.READ_ONLY if checkpoint.is_read_only else State.WRITABLE
+    if checkpoint.phase == "copy":  # the copy is not verified, so it must not get the name
+        return State.ABANDONED
     if checkpoint.phase == "switch":
         return State.NAMING
     if not checkpoint.order.refills:
