@@ -1,7 +1,8 @@
 """The table of clauses: what each argument of a query does to its results.
 
-Code that treats a kind of clause specially asks `clauses_with` once, at import, and names no clause itself. So a new
-clause needs one row here. An argument without a row, such as one of a newer server, has no traits.
+Code that treats a kind of clause specially asks `clauses_with` once, at import. So a new clause needs one row here.
+Only code that handles one clause's own meaning names it, as `page()` does for autocut, and refuses the others.
+An argument without a row, such as one of a newer server, has no traits.
 """
 
 from enum import Flag, auto
@@ -27,7 +28,7 @@ class Trait(Flag):
     RERANKS = auto()
     """Chooses and orders the results among more candidates than it returns."""
     CUTS = auto()
-    """Drops results by comparing them with the other results."""
+    """Drops the last results of a search, by their scores or distances."""
     GROUPS = auto()
     """Merges objects, so that a row stands for several."""
     NEEDS_SEARCH = auto()
