@@ -78,5 +78,5 @@ def test_respx(get_meta, server):
 def test_pytest_httpx(get_meta, server, httpx_mock):
     httpx_mock.add_response(json=MOCKED, is_reusable=True)
 
-    assert get_meta(server.url, "pytest-httpx") == MOCKED
-    assert get_meta(server.url) == REAL
+    assert get_meta(server.url, "pytest-httpx before 1.0") == MOCKED
+    assert get_meta(server.url) == MOCKED
