@@ -169,7 +169,9 @@ def test_the_typed_guides_pass_mypy(tmp_path):
 @pytest.mark.parametrize("checker", ["mypy", "basedpyright"])
 def test_the_pages_with_weights_and_boosts_pass_a_checker(tmp_path, checker):
     write_library(tmp_path)
-    pages = [ROOT / "docs" / name for name in ("guides/rag.md", "reference/query-rules.md", "reference/type-checking.md")]
+    pages = [
+        ROOT / "docs" / name for name in ("guides/rag.md", "reference/query-rules.md", "reference/type-checking.md")
+    ]
     programs = [write_program(page, tmp_path) for page in pages]
 
     assert [message for message in getattr(checkers, checker)(tmp_path, *programs) if message.is_error] == []

@@ -25,7 +25,8 @@ class ModelDumps:
         if isinstance(first, Exception):
             raise first
         # A serializer or a computed field reads an iterator before the conversion can see it, at any depth of a field.
-        fields = vars(item).values() if _calls_functions(item.__class__) else ()
+        model: type = item.__class__
+        fields = vars(item).values() if _calls_functions(model) else ()
         iterators: list[object] = [each for each in fields if _may_hold_iterator(each)]
         try:
             values = model_properties(
