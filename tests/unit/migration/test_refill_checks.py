@@ -3,7 +3,18 @@
 import pytest
 
 from tests.support.definitions import ONE, THREE, prop
-from tests.support.migrations import BEFORE_READ_ONLY, CONVERTED, FORBIDDEN, UNCHANGED, Scene, Worker, classes, once
+from tests.support.migrations import (
+    BEFORE_READ_ONLY,
+    CONVERTED,
+    FORBIDDEN,
+    UNCHANGED,
+    WANTED,
+    Crash,
+    Scene,
+    Worker,
+    classes,
+    once,
+)
 from tests.support.stand_ins import answer
 from weaviate.exceptions import MigrationError
 
@@ -116,3 +127,28 @@ def test_a_target_that_may_not_be_read_stops_no_run(path):
 
     after, _ = scene.objects()[ONE]
     assert after == before | {"words": 1}
+
+
+def test_a_run_resumes_after_it_has_deleted_a_class_that_another_copied_class_refers_to():
+    scene = Scene("refill")
+    pages, about = prop("pages", "text"), prop("about", "Article")
+    scene.client.schema.create_class({"class": "Note", "vectorizer": "none", "properties": [pages, about]})
+    beacons = [{"beacon": f"weaviate://localhost/Article/{ONE}"}]
+    scene.client.data_object.create({"pages": "7", "about": beacons}, "Note")
+    notes = {"class": "Note", "properties": [prop("pages", "int")]}
+    both = {"classes": [WANTED, notes]}
+
+    def crash_without_article(request, send):
+        if creates_article(request) and not scene.client.schema.exists("Article"):
+            raise Crash
+        return send(request)
+
+    with pytest.raises(Crash):
+        Worker(scene, crash_without_article).apply(both)
+    with pytest.raises(MigrationError, match="about refers to Article, whose migration was interrupted"):
+        Worker(scene).apply(notes)
+    Worker(scene).apply(both)
+
+    found = scene.client.query.get("Note", ["pages", "about { ... on Article { words } }"]).do()
+    assert found["data"]["Get"]["Note"] == [{"pages": 7, "about": [{"words": 1}]}]
+    assert scene.objects() == CONVERTED

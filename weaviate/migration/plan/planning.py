@@ -332,7 +332,7 @@ class _Planner:
         order = self._order(wanted, difference, begun)
         permissions = yield from read_permissions(self._inventory.version)
         effects = list(plan.effects)
-        obstacles = [*plan.obstacles, *_copy_obstacles(wanted, order, self._inventory)]
+        obstacles = [*plan.obstacles, *_copy_obstacles(wanted, order, self._classes, self._inventory)]
         copy = begun.copy if begun else order.copy
         reason = permissions.reason_to_keep(order.source, copy, has_alias=order.name != order.source)
         if not order.refills and reason:
@@ -423,11 +423,17 @@ def _unless_hidden(name: str) -> str:
     return f", unless {name} exists and your key lacks read_collections for it"
 
 
-def _copy_obstacles(wanted: WantedClass, order: CopyOrder, inventory: Inventory) -> Iterator[str]:
+def _copy_obstacles(
+    wanted: WantedClass, order: CopyOrder, classes: Sequence[WantedClass], inventory: Inventory
+) -> Iterator[str]:
     for name, targets in reference_targets(order.definition).items():
-        if not has_path(wanted.definition, name) and (gone := sorted(set(targets) - inventory.classes.keys())):
-            advice = f"create that class, or --drop {wanted.name}.{name}{_unless_hidden(gone[0])}"
-            yield f"{name} refers to {gone[0]}, which was deleted: {advice}"
+        missing = [] if has_path(wanted.definition, name) else sorted(set(targets) - inventory.classes.keys())
+        for target in missing:
+            if not has_checkpoint_class(target, inventory):
+                advice = f"create that class, or --drop {wanted.name}.{name}{_unless_hidden(target)}"
+                yield f"{name} refers to {target}, which was deleted: {advice}"
+            elif all(each.name != target for each in classes):  # otherwise this run first finishes that switch
+                yield f"{name} refers to {target}, whose migration was interrupted: first apply its schema again"
     ttl = section(order.definition, "objectTtlConfig")
     if ttl.get("enabled") and ttl.get("deleteOn") in wanted.drops:
         yield f"the time to live counts from {ttl['deleteOn']}: keep that property, or change objectTtlConfig"
