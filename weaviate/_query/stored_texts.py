@@ -259,7 +259,7 @@ def _read_texts(
 
 
 def as_filter(where: Simplified, release: Release) -> JsonObject:
-    """Convert a filter, True or False to a filter that the server accepts, and does not stop reading early."""
+    """Turn True or False into a filter. Wrap a lone range or Like, so that the server reads all of its matches."""
     if where is False:
         return no_object()
     if where is True:

@@ -73,7 +73,7 @@ class _WholePattern(TextCondition):
 
 
 class LineBreaks(Workaround):
-    """Protect the texts with a line break from a write by a negated Like.
+    """Keep a delete or update by Not(Like) from wrongly matching the texts that have a line break.
 
     Symptom: wildcards match no line break, which only the tokenization "field" keeps. Such a text matches the Not.
     Remedy: read the texts of the matches, and leave out those that fit the pattern. With `exact=False`, the

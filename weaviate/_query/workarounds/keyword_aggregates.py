@@ -56,7 +56,7 @@ _FIRST_WITH_TOKENS = (1, 37)
 
 
 def check_keyword_search(search: JsonObject) -> None:
-    """Raise `QueryValueError` if no filter finds the objects of a keyword search, whatever the class is."""
+    """Raise `QueryValueError` if a keyword search is empty, or has options that a filter can't express."""
     if unknown := _unknown_parts(search):
         raise QueryValueError(
             f"an aggregate or count() finds keywords by a filter, which can't apply {unknown[0]}: "

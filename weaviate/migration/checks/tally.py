@@ -77,7 +77,7 @@ class RefillTally:
         yield from store_record(self._keeper.name, self._record, _RECORD_UUID)
 
     def resume(self) -> Flow[None]:
-        """Prepare to count an attempt at the refill, and load the counts that an earlier run has stored."""
+        """Load the counts that an earlier run has stored, and reset the count of skipped objects."""
         self._skipped.clear()
         if not self._record and (stored := (yield from read_record(self._keeper.name, _RECORD_UUID))):
             self._record = orjson.loads(stored["properties"]["state"])

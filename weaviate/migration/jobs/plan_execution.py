@@ -394,7 +394,7 @@ class _Execution:
         return conversion if plan.name in self._unfinished else self._without_lease(plan.name, plan.order, conversion)
 
     def _without_lease[T](self, name: str, order: CopyOrder, read_source: Flow[T]) -> Flow[T]:
-        """Read the source of a class before this run owns its checkpoint, by running the flow `read_source`.
+        """Run `read_source`, which reads the old class before this run holds the lease.
 
         Raises `TakenOverError` if the read fails because another run has migrated the class meanwhile.
         """
