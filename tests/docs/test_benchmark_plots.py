@@ -98,7 +98,7 @@ def test_the_ratios_of_pages_are_those_of_the_recorded_run():
     run = json.loads((recorded_runs.ROOT / "benchmarks/results/pages.json").read_text())
     page = (recorded_runs.ROOT / "benchmarks/README.md").read_text("utf-8")
 
-    assert recorded_runs.with_pages(page.replace("| a sorted page |", "| outdated |"), run) == page
+    assert recorded_runs.with_pages(page.replace("| a sorted page |", "| outdated |", 1), run) == page
 
 
 def test_a_wrong_answer_of_version_4_at_any_distance_is_marked():

@@ -119,7 +119,8 @@ def test_each_link_leads_to_an_installed_file_and_its_section(installation):
     links = [(page, link) for page in installation.manual.rglob("*.md") for link in links_of(page)]
 
     targets = {link for _, link in links}
-    assert {"index.md", "changelog.md", "images/editor.svg", "../api/batch.rst", "../library.schema.json"} <= targets
+    assert {"index.md#documentation", "changelog.md", "images/editor.svg"} <= targets
+    assert {"../api/batch.rst", "../library.schema.json"} <= targets
     assert [f"{page.name}: {link}" for page, link in links if not leads_somewhere(page, link)] == []
 
 
@@ -127,7 +128,7 @@ def test_no_page_only_includes_a_file_of_the_repository(installation):
     pages = {page.name: page.read_text("utf-8") for page in installation.manual.glob("*.md")}
 
     assert [name for name, text in pages.items() if "```{include}" in text] == []
-    assert "examples (`examples` in the repository)" in pages["index.md"]
+    assert "Examples (`examples` in the repository)" in pages["index.md"]
     assert "[What stays supported](installation.md#what-stays-supported)" in pages["changelog.md"]
 
 
