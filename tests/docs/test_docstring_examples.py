@@ -77,7 +77,13 @@ def names(docstring, modules, tmp_path, monkeypatch):
             yield store_library(client, *modules)
 
 
-@pytest.mark.parametrize("docstring", DOCSTRINGS, ids=str)
+def with_marks(docstring):
+    """A docstring as a parameter of a test. The short part lacks plotly."""
+    marks = [pytest.mark.large_package, pytest.mark.each_commit] if ".plot(" in docstring.text else []
+    return pytest.param(docstring, marks=marks, id=str(docstring))
+
+
+@pytest.mark.parametrize("docstring", [with_marks(each) for each in DOCSTRINGS])
 def test_the_example_of_a_docstring_prints_what_it_shows(docstring, names):
     if "(classification_uuid)" in docstring.text:
         builder = names["client"].classification.schedule().with_type("knn").with_k(1).with_class_name("Article")
