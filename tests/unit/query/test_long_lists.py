@@ -76,11 +76,11 @@ def test_a_named_uuid_takes_about_a_kilobyte_at_most(monkeypatch, api, call):
     uuids = PackedUuids()
     uuids.extend([str(uuid5(NAMESPACE_OID, str(number))) for number in range(UUIDS)])
 
-    def compared(*_):
+    def compare_texts(*_):
         yield from ()
         return uuids, True
 
-    monkeypatch.setattr("weaviate._query.workarounds.whole_texts.compared", compared)
+    monkeypatch.setattr("weaviate._query.workarounds.whole_texts.compare_texts", compare_texts)
     # orjson reserves eight times the size of a text. It leaves the rest untouched, but tracemalloc counts it.
     monkeypatch.setattr("weaviate.connect.base_connection.encode_json", lambda body, _: json.dumps(body).encode())
 
