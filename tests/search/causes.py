@@ -361,7 +361,12 @@ KNOWN_FAULTS = [
     KnownFault(
         "ties in a descending sort without a filter",
         "TIES_WITHOUT_FILTER: their order depends on how many objects are in files, which local mode can't know",
-        lambda given, server: server.since("1.30") and given.is_descending_walk() and not given.contents.has_shards,
+        lambda given, server: (
+            server.since("1.30")
+            and not server.since("1.37")
+            and given.is_descending_walk()
+            and not given.contents.has_shards
+        ),
         symptom="the call repeats objects",
         is_noted_locally=False,
     ),

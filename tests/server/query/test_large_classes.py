@@ -73,7 +73,7 @@ def test_sorted_pages_have_each_object_once(client, shop, name, order):
     query = client.query.get(shop, ["n"]).with_sort({"path": [name], "order": order})
 
     found = walk(query, 650, SIZE + 1)
-    if found[:650] != walk(query, 650, 1):  # the server has flushed the class meanwhile: see `TIES_WITHOUT_FILTER`
+    if found[:650] != walk(query, 650, 1):  # 1.30 has flushed the class meanwhile: see `TIES_WITHOUT_FILTER`
         found = walk(query, 650, SIZE + 1)
 
     values = [ROWS[n].get(name, -inf if order == "desc" else inf) for n in found]

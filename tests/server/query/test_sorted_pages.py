@@ -49,8 +49,8 @@ def drawn_row(n):
 ROWS = [drawn_row(n) for n in range(SIZE)]
 
 
-def filled(client, make_class, settings, given=ROWS):
-    """Return a function that builds a query for these rows. Those of a tenant are in the server's files."""
+def filled(client, make_class, settings, given=ROWS, unsaved=()):
+    """Return a function that builds a query for these rows. A tenant has `given` in its files, and then `unsaved`."""
     properties = typed(n="int", kind="int", price="number", stars="int", at="date")
     name = make_class(*properties, prop("ranged", "int", indexRangeFilters=True), **settings)
     tenant = "shop" if "multiTenancyConfig" in settings else None
@@ -61,6 +61,8 @@ def filled(client, make_class, settings, given=ROWS):
     )
     if tenant:
         reload_tenant(client, name, tenant)
+        for row in unsaved:  # an import would make the server save them
+            client.data_object.create(row, name, generate_uuid5(row["n"]), tenant=tenant)
         return lambda reader=client: reader.query.get(name, ["n"]).with_tenant(tenant)
     return lambda: client.query.get(name, ["n"])
 
@@ -107,6 +109,16 @@ def test_drawn_pages(client, make_class, kind):
 def test_the_last_page_continues_the_ties_of_the_others(client, make_class, kind, keys):
     given = [{"n": n, "kind": n % 2, "stars": n % 3} for n in range(SIZE)]
     query = filled(client, make_class, CLASSES[kind], given)().with_sort(by(*keys))
+
+    assert sorted(walk(query, 20, SIZE)) == [*range(SIZE)]
+
+
+@pytest.mark.since("1.37")
+@pytest.mark.parametrize("order", ["asc", "desc"])
+@pytest.mark.parametrize("without_value", [0, 25])
+def test_the_pages_of_objects_that_the_server_has_not_saved_yet(client, make_class, order, without_value):
+    given = [{"n": n, "stars": n % 2 if n >= without_value else None} for n in reversed(range(SIZE))]
+    query = filled(client, make_class, TENANTS, given[:30], unsaved=given[30:])().with_sort(by(("stars", order)))
 
     assert sorted(walk(query, 20, SIZE)) == [*range(SIZE)]
 
