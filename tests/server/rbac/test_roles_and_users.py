@@ -11,6 +11,7 @@ import pytest
 import weaviate
 from tests.server.roles_guide import GUIDE, SETTINGS
 from tests.support.blocking_facade import blocking_client
+from tests.support.definitions import rows
 from tests.support.pages import blocks, provide_library, shown_output
 from tests.support.servers import NEWEST, since
 from weaviate._core.arguments import release_numbers
@@ -62,6 +63,31 @@ def user_with(permissions, admin, name):
     key = admin.users.create(name)
     admin.users.assign_roles(name, name)
     return admin.with_options(headers={"Authorization": f"Bearer {key}"})
+
+
+@pytest.fixture
+def admin_over_graphql(server):
+    config = weaviate.Config(query_api="graphql")
+    with weaviate.Client(
+        server(NEWEST, SETTINGS).url, weaviate.AuthApiKey("root-key"), additional_config=config
+    ) as client:
+        yield client
+
+
+def test_a_key_for_one_tenant_reads_sorted_pages_although_it_may_not_filter(admin_over_graphql, name):
+    admin = admin_over_graphql
+    class_name = name.title()
+    numbers = [{"name": "n", "dataType": ["int"]}]
+    admin.schema.create_class({"class": class_name, "properties": numbers, "multiTenancyConfig": {"enabled": True}})
+    admin.schema.add_class_tenants(class_name, ["anna"])
+    admin.batch.import_objects([{"n": n} for n in range(6)], class_name, tenant="anna")
+    permissions = [Permissions.classes("*", read=True), Permissions.data(class_name, tenant="anna", read=True)]
+    anna = user_with(permissions, admin, name)
+    query = anna.query.get(class_name, ["n"]).with_tenant("anna").with_sort({"path": ["n"], "order": "desc"})
+
+    pages = [rows(query.with_limit(3).with_offset(offset)) for offset in (0, 3)]
+
+    assert [[row["n"] for row in page] for page in pages] == [[5, 4, 3], [2, 1, 0]]
 
 
 def test_the_guide_runs_and_prints_what_it_shows(server, capsys, tmp_path, monkeypatch):

@@ -10,6 +10,7 @@ from tests.support.definitions import rows, typed, uid
 from tests.support.stand_ins import DisguisedLocalMode, answer
 from weaviate import classes as wv
 from weaviate.connect import caches
+from weaviate.exceptions import ClassNotFoundError
 
 pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
 
@@ -122,6 +123,16 @@ def test_without_the_class_a_first_page_is_quiet_and_looks_it_up_once_a_minute(s
 
     assert [sent_for(server, query.do).count(CLASS) for query in (filtered, filtered, newest)] == [1, 0, 0]
     assert [offer.n for offer in (*filtered.do(), *newest.do())] == [20, 22, 22, 20]
+
+
+def test_a_page_before_the_class_exists_does_not_hide_its_shards(server, client):
+    server.client().schema.delete_class("Offer")
+    newest = client.query.get(Offer).with_sort(Offer.rest.desc()).with_limit(2)
+    with pytest.raises(ClassNotFoundError):
+        newest.do()
+    create(server, shards=3)
+
+    assert '{path:["_id"]' in sent_for(server, newest.do)[-1]
 
 
 def test_a_first_page_that_no_page_can_follow_is_the_only_request(server):
