@@ -123,6 +123,14 @@ def test_the_pages_of_objects_that_the_server_has_not_saved_yet(client, make_cla
     assert sorted(walk(query, 20, SIZE)) == [*range(SIZE)]
 
 
+@pytest.mark.parametrize(("kind", "more"), [("one shard", [("n", "asc")]), ("shards", [])])
+def test_ascending_pages_by_integers_beyond_32_bits(client, make_class, kind, more):
+    given = [{"n": n, "stars": 2**40 + n % 3 if n < 10 else None} for n in range(14)]
+    query = filled(client, make_class, CLASSES[kind], given)().with_sort(by(("stars", "asc"), *more))
+
+    assert sorted(walk(query, 4, 14)) == [*range(14)]
+
+
 def test_a_second_key_takes_a_lookup_where_the_server_would_read_all_objects(client, make_class, caplog):
     keys = [("price", "asc"), ("n", "asc")]
     query = filled(client, make_class, TENANTS)().with_sort(by(*keys)).with_limit(5)
