@@ -132,6 +132,13 @@ def test_a_sync_keeps_the_property_of_a_column_that_is_left_out(shop):
     assert stored(shop) == without("title")
 
 
+def test_a_sync_keeps_the_value_of_a_key_that_one_dict_lacks(shop):
+    update(shop, [{"isbn": "a", "title": None}, {"isbn": "b", "title": "Dunes", "price": 3.5}], **SYNC)
+
+    assert stored(shop) == without("title")
+    assert sorted(shop.column("price")) == [2.5, 3.5]
+
+
 def test_an_empty_column_adds_no_property(shop):
     assert update(shop, pd.DataFrame({"isbn": ["a"], "note": [None]}), **SYNC).unchanged == 1
 
