@@ -48,7 +48,7 @@ DATES = [
 ]
 
 
-@pytest.mark.filterwarnings("ignore:.*has a date (before|after)")
+@pytest.mark.filterwarnings("ignore:.*has a date (before|after)", "ignore::weaviate.local.ProductionWarning")
 @pytest.mark.parametrize("order", ["asc", "desc"])
 @pytest.mark.parametrize(
     ("data_type", "ascending"),
@@ -74,7 +74,7 @@ DATES = [
 def test_short_and_long_pages_are_sorted_between_writes(data_type, ascending, missing, order, monkeypatch):
     monkeypatch.setattr("weaviate.local.storage.partition.SAMPLE_STEP", 3)
     draw, values, ranks = random.Random(1), [*missing, *ascending], {}
-    client = weaviate.Client(":memory:").with_options(accept=["far-date"])
+    client = weaviate.Client(":memory:").with_options(accept=["far-date"], repairs=False)  # the order of the index
     client.schema.create_class({"class": "A", "properties": [prop("v", data_type)]})
 
     for writes, limit in [(100, 3), *[(8, 3)] * 6, (8, 70), (8, 200)]:
