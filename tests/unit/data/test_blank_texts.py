@@ -105,6 +105,20 @@ def test_an_import_leaves_a_single_blank_text_out():
     assert stored(client, "Article")[uid(2)] == {"title": "Waves"}
 
 
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [({}, {}), ({"accept": ["blank-text"]}, {"sku": " "}), ({"repairs": False}, {"sku": " "})],
+    ids=["default", "accepted", "without repairs"],
+)
+def test_an_update_of_rows_takes_a_single_blank_text_for_none(options, expected):
+    client = library()
+    client.data_object.update({"sku": "A-1"}, "Article", FIRST)
+
+    client.with_options(**options).batch.update_objects("Article", [{"id": FIRST, "sku": " "}])
+
+    assert stored(client, "Article") == {FIRST: {"title": "Tides"} | expected}
+
+
 @pytest.mark.parametrize("row", [{"sku": None}, {"tags": []}, {"title": ""}, {"sku": "\x1c"}, {"sku": "?"}], ids=str)
 def test_other_values_pass(row):
     assert library().data_object.create(row, "Article")
@@ -141,6 +155,14 @@ def test_a_blank_text_that_the_object_has_already_passes(write):
 @pytest.mark.parametrize("version", ["1.30.23", "1.37.13", "1.38.5"])
 def test_servers_without_the_bug_get_the_text(version):
     library(of_version(version)).data_object.create(Article(tags=[""]))
+
+
+def test_a_server_without_the_bug_gets_the_text_for_a_class_that_the_write_creates():
+    client = weaviate.Client(URL, transport=of_version("1.30.23"))
+
+    client.data_object.create(Article(tags=[""]))
+
+    assert stored_tags(client) == [[""]]
 
 
 @pytest.mark.parametrize("version", ["1.24.26", "1.29.0", "1.37.14", "1.38.6", "1.40.0"])

@@ -57,6 +57,21 @@ def test_none_erases_a_field_on_purpose(books, form):
     assert {name: value for name, value in shelf.items() if value is not None} == {"room": "Attic"}
 
 
+def test_a_row_that_lacks_nothing_but_a_stored_field_is_refused(books):
+    with pytest.raises(ValueError, match=r"a row would erase shelf\.row, shelf\.size"):
+        books.load([ROW | {"shelf": {"room": "Attic"}}], vector=[[1, 2]])
+
+    assert books.column("shelf") == [PLACE]
+
+
+def test_a_nested_object_that_was_not_stored_before_may_lack_a_field(books):
+    books.load([ROW | {"shelf": PLACE | {"size": None}}])
+
+    books.load([ROW | {"shelf": PLACE | {"size": {"width": 1}}}])
+
+    assert books.column("shelf") == [PLACE | {"size": {"width": 1}}]
+
+
 def test_none_erases_a_field_in_polars_without_arrow(books, monkeypatch):
     monkeypatch.setattr(table_sources, "_fits_arrow", lambda _: False)
 

@@ -1,9 +1,14 @@
 """Local mode refuses what the client refuses on a server. A file that has such values from before stays usable."""
 
+from functools import partial
+
 import pytest
 
 import weaviate
 from tests.support.definitions import ONE, TWO, declare, prop, stored, typed
+from tests.support.stand_ins import DisguisedLocalMode, serving
+from weaviate.cli.command_line import main
+from weaviate.connect.transport import Deadline
 
 CASES = {
     "blank text": (prop("value", "text", tokenization="field"), ""),
@@ -63,3 +68,17 @@ def test_a_file_with_the_value_is_opened_exported_and_migrated(tmp_path, case):
 
         assert stored(client, "Note") == {ONE: {"value": value}}
     assert (row["id"], row["value"] is not None) == (ONE, True)
+
+
+def test_a_copy_of_such_a_file_leaves_out_a_value_that_a_server_would_misread(tmp_path):
+    item, value = CASES["false references"]
+    with weaviate.Client(path=tmp_path / "notes.db") as former:
+        former.schema.create_class(note(item))
+        former.with_options(repairs=False).data_object.create({"value": value}, "Note", ONE)
+        former.data_object.create({}, "Note", TWO)
+    server = DisguisedLocalMode()
+
+    with serving(partial(server.send, deadline=Deadline())) as url:
+        status = main(["copy", "--from", str(tmp_path / "notes.db"), "--to", url])
+
+    assert (status, stored(server.client(), "Note")) == (1, {TWO: {}})

@@ -10,7 +10,7 @@ from tests.support.client_fixtures import scripted_client
 from tests.support.definitions import ONE, declare, prop, stored, typed
 from tests.support.stand_ins import DisguisedLocalMode
 from tests.support.tools import generated_module
-from weaviate.exceptions import BatchError
+from weaviate.exceptions import BatchError, UnexpectedStatusCodeException
 
 BIG = 2**60 + 1
 FAR = "9999-12-31T00:00:00Z"
@@ -24,6 +24,7 @@ SITE = {
         prop("code", "text", tokenization="field"),
         prop("alias", "text", tokenization="field"),
         prop("ranged", "date", indexFilterable=False, indexRangeFilters=True),
+        prop("twins", "Site"),
         declare("peak", "object", *typed(latitude="number", longitude="number", height="number")),
         declare("spot", "object", *typed(latitude="text", longitude="text", street="text")),
         declare("pings", "object[]", *typed(beacon="text", href="text", label="text")),
@@ -114,6 +115,18 @@ def test_nested_objects_with_a_beacon_may_have_empty_other_fields(client):
     assert create(client, {"pings": [PING | {"label": None}]})["pings"][0]["beacon"] == "north"
 
 
+def test_nested_objects_with_only_a_beacon_are_stored(client):
+    assert create(client, {"pings": ({"beacon": "north"},)}) == {"pings": [{"beacon": "north"}]}
+
+
+@pytest.mark.parametrize(
+    "values", [{"place": {"latitude": "52N", "longitude": "4E"}}, {"twins": [PING]}, {"pings": ["a", PING]}], ids=str
+)
+def test_a_value_that_does_not_fit_its_property_gets_the_error_of_the_server(client, values):
+    with pytest.raises(UnexpectedStatusCodeException, match="422"):
+        create(client, values)
+
+
 def test_a_text_may_be_a_hash_beside_a_blob(client):
     assert create(client, {"title": HASH, "scan": "dGlkZXM="})["title"] == HASH
 
@@ -199,6 +212,14 @@ class TestATypedClassThatRequiresAText:
             client.batch.import_objects([{"code": " ", "alias": "a"}, {"code": "b", "alias": " "}], site)
 
         assert list(stored(client, "Site").values()) == [{"code": "b"}]
+
+    def test_an_update_fails_the_row_that_has_it_blank(self, client, site):
+        before = create(client, {"code": "a"})
+
+        with pytest.raises(BatchError, match=r"Site\.code has a blank text"):
+            client.batch.update_objects(site, [{"id": ONE, "code": " "}])
+
+        assert stored(client, "Site") == {ONE: before}
 
     def test_an_import_leaves_out_the_blank_text_of_a_property_that_it_lacks(self, client, site):
         client.schema.property.create("Site", prop("newer", "text", tokenization="field"))

@@ -8,9 +8,10 @@ import numpy as np
 import pydantic
 import pytest
 
-from tests.support.definitions import ONE, THREE, TWO, prop, stored
+from tests.support.definitions import ONE, THREE, TWO, declare, prop, stored
 from tests.support.expiring_classes import typed
 from tests.support.stand_ins import DisguisedLocalMode, answer
+from weaviate.exceptions import UnexpectedStatusCodeException
 
 VECTOR = [1.0, 2.0]
 POST = [
@@ -20,6 +21,8 @@ POST = [
     prop("seen", "date"),
     prop("owner", "uuid"),
     prop("authors", "Writer"),
+    prop("cover", "blob"),
+    declare("links", "object[]", prop("href", "text")),
 ]
 
 
@@ -75,6 +78,28 @@ def test_a_reference_beside_those_that_were_read_is_appended(client):
     assert len(values["authors"]) == 2
 
 
+def test_a_reference_that_the_program_adds_again_is_appended(client):
+    client.data_object.update({"authors": [*read(client)["authors"], link(TWO)]}, "Post", ONE)
+
+    assert authors(client) == [TWO, TWO]
+
+
+def test_a_property_without_a_new_reference_is_not_sent(server, client):
+    client.data_object.update(read(client), "Post", ONE)
+
+    (patch,) = [each for each in server.requests if each.method == "PATCH"]
+    assert b"authors" not in patch.content
+
+
+@pytest.mark.parametrize("change", [{"tags": []}, {"tags": ["moon"]}, {"links": [{"href": "/v1/objects/"}]}], ids=str)
+def test_another_list_beside_the_references_is_replaced(client, change):
+    client.data_object.update({"tags": ["sea"], "links": [{"href": "/v1/objects/"}, {"href": "/"}]}, "Post", ONE)
+
+    client.data_object.update(read(client) | change, "Post", ONE)
+
+    assert (read(client).items() >= change.items(), authors(client)) == (True, [TWO])
+
+
 def test_the_references_of_another_object_are_appended(client):
     other = client.data_object.create({"authors": [link(THREE)]}, "Post")
 
@@ -127,6 +152,39 @@ def test_a_new_or_removed_text_neither_keeps_nor_erases_the_vector_unasked(clien
     assert vector(client) is None
 
 
+@pytest.mark.parametrize("change", [{"title": "Waves"}, {"cover": "d2F2ZXM="}], ids=str)
+def test_a_new_text_or_blob_is_noticed_behind_a_number(client, change):
+    values = {"likes": 1, "title": "Tides", "cover": "dGlkZXM="}
+    client.data_object.create(values, "Post", TWO, VECTOR)
+
+    with pytest.raises(ValueError, match="would erase its vector"):
+        client.data_object.replace(values | change, "Post", TWO)
+
+
+def test_the_removal_of_an_empty_text_keeps_the_own_vector(client):
+    client.data_object.update({"title": ""}, "Post", ONE)
+
+    client.data_object.replace({"likes": 2}, "Post", ONE)
+
+    assert (read(client), vector(client)) == ({"likes": 2}, VECTOR)
+
+
+def test_a_number_that_another_program_has_added_to_the_class_keeps_the_own_vector(server, client):
+    client.data_object.replace(read(client), "Post", ONE)
+    server.client().data_object.update({"views": 1}, "Post", ONE)
+
+    client.data_object.replace(read(client) | {"views": 2}, "Post", ONE)
+
+    assert (read(client)["views"], vector(client)) == (2, VECTOR)
+
+
+def test_a_vector_with_a_wrong_name_gets_the_error_of_the_server(client):
+    with pytest.raises(UnexpectedStatusCodeException, match="typo"):
+        client.data_object.replace({"title": "Waves"}, "Post", ONE, {"typo": VECTOR})
+
+    assert (read(client)["title"], vector(client)) == ("Tides", VECTOR)
+
+
 @pytest.mark.parametrize("given", [[], VECTOR, [3.0, 4.0]], ids=str)
 def test_a_new_text_is_written_with_the_vector_that_is_given(client, given):
     client.data_object.replace(read(client) | {"title": "Waves"}, "Post", ONE, given)
@@ -159,6 +217,28 @@ class TestEachContainer:
         for given in [3.0, 4.0], []:
             client.data_object.replace(item, Post, ONE, given, upsert=upsert)
             assert (read(client).get("title"), vector(client)) == (values.get("title"), given or None)
+
+
+def test_a_key_that_may_not_read_the_class_needs_a_vector_for_another_text(server, client):
+    model = typed({"class": "Post", "properties": [prop("title", "text")]})
+    server.answers = {"/v1/schema": answer(403)}
+
+    with pytest.raises(ValueError, match="would erase its vector"):
+        server.client().data_object.replace({"title": "Waves"}, model, ONE)
+
+
+def test_without_repairs_a_typed_class_still_keeps_the_own_vector(client):
+    client.with_options(repairs=False).data_object.replace({"title": "Tides", "likes": 2}, Post, ONE)
+
+    assert (read(client)["likes"], vector(client)) == (2, VECTOR)
+
+
+def test_without_repairs_a_replacement_by_the_name_of_the_class_is_one_request(server, client):
+    server.requests.clear()
+
+    client.with_options(repairs=False).data_object.replace({"title": "Waves"}, "Post", ONE)
+
+    assert [each.method for each in server.requests] == ["PUT"]
 
 
 def test_an_upsert_creates_a_built_object_without_a_vector(client):
