@@ -9,6 +9,7 @@ from tests.support.filtered_writes import joined
 from tests.support.server_versions import VersionStandIn
 from tests.support.stand_ins import DisguisedLocalMode, answer, disguised
 from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.local.server_settings import Settings
 from weaviate.util import generate_uuid5
 
 UUIDS = sorted(generate_uuid5(number) for number in range(90))
@@ -192,6 +193,13 @@ def test_all_parts_together_keep_the_limit_of_the_server():
 
         assert (results["matches"], results["successful"], results["failed"]) == (90, 50, 0)
         assert len(stored(client, "Depot")) == 40
+
+
+def test_a_dry_run_counts_all_matches_although_the_server_stops_counting_in_each_part():
+    with depots(Proxy(settings=Settings(maximum_results=20)), query_api="graphql") as client:
+        preview = client.batch.delete_objects("Depot", among(UUIDS), dry_run=True)
+
+    assert preview["results"]["matches"] == 90
 
 
 def test_an_object_that_stops_matching_before_its_part_is_spared():
