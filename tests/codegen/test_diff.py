@@ -4,10 +4,12 @@ import json
 
 import pytest
 from weaviate_codegen import cli
-from weaviate_codegen.diff import Change, diff, diff_facts
+from weaviate_codegen.diff import Change, compare_with_installed, diff, diff_facts
+from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.graphql.document import read_all
 from weaviate_codegen.installed import newest_snapshot
 from weaviate_codegen.rest.openapi import canonical
+from weaviate_codegen.source import Access
 
 from tests.codegen.rest.support import SHIPPED, SNAPSHOTS, VERSIONS, operation, snapshot, swagger
 
@@ -463,3 +465,27 @@ def test_descriptions_of_different_apis_are_refused(capsys):
     assert command(SNAPSHOTS / "messages-1.39.0.json", SNAPSHOTS / "graphql-1.39.json") == 1
 
     assert "describes the messages" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    ("content", "problem"),
+    [
+        ({"weaviate": "1.39", "facts": []}, "not a stored document"),
+        ({"facts": {}}, "not a stored document"),
+        ({"weaviate": "1.39", "facts": {}, "x-omitted": ["Left out Search"]}, "incomplete. Left out Search"),
+    ],
+)
+def test_a_damaged_or_incomplete_document_is_refused_by_its_name(tmp_path, content, problem):
+    path = tmp_path / "messages.json"
+    path.write_text(json.dumps(content))
+
+    with pytest.raises(CodegenError, match=problem) as caught:
+        compare_with_installed(str(path), Access(()))
+
+    assert caught.value.where == str(path)
+
+
+def test_the_newest_query_types_equal_the_installed_ones():
+    text, breaks = compare_with_installed(str(newest_snapshot("graphql")), Access(()))
+
+    assert (text.endswith("Nothing changed.\n"), breaks) == (True, False)

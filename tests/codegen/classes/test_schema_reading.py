@@ -1,6 +1,7 @@
 """What the generator reads from a schema: types, Python names, and the place of each mistake."""
 
 import pytest
+from weaviate_codegen import omissions
 from weaviate_codegen.classes.schema import (
     attribute_name,
     check_introspection,
@@ -155,6 +156,19 @@ def test_a_mistake_is_reported_with_its_place(schema, message, where):
         read_schema(schema, {})
 
     assert caught.value.where == where
+
+
+def test_a_schema_without_a_usable_class_is_refused():
+    with omissions.allowed(), pytest.raises(CodegenError, match="no class of the schema has a name"):
+        read_schema({"classes": [{"class": "shop:Thing"}]}, {})
+
+
+def test_an_object_without_a_supported_field_is_left_out_with_a_note():
+    with omissions.allowed() as lines:
+        item = read(nested("shape", prop("curve", "spline")), prop("title", "text"))
+
+    assert [each.name for each in item.properties] == ["title"]
+    assert lines[-1] == "Left out Thing.shape: none of its nested properties is supported"
 
 
 def test_an_introspection_may_lack_its_envelope_but_not_its_types(tmp_path):

@@ -3,6 +3,7 @@
 import json
 
 import pytest
+from weaviate_codegen import omissions
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.graphql import document as documents
 from weaviate_codegen.graphql.document import Document, NoIntrospectionError, Tree, merge, unite, with_unseen
@@ -67,6 +68,20 @@ def test_a_server_that_has_no_graphql_schema_still_gives_its_version(status, tex
     assert caught.value.where.endswith("/v1/graphql")
 
 
+def test_a_server_without_the_endpoint_still_gives_its_version():
+    with pytest.raises(NoIntrospectionError, match="this server has no GraphQL"):
+        fetch(META, answer(404))
+
+
+def test_a_schema_of_an_unknown_form_is_ignored_with_a_note():
+    schema = {"types": [{"name": "Q", "fields": []}], "queryType": {"name": "Q"}}
+
+    with omissions.allowed() as lines, pytest.raises(NoIntrospectionError, match="unknown form"):
+        fetch(META, answer(200, {"data": {"__schema": schema}}))
+
+    assert [line.partition(":")[0] for line in lines] == ["Ignored the server's GraphQL schema"]
+
+
 @pytest.mark.parametrize(("status", "text"), [(422, "the query is too complex"), (403, "graphql api is not for you")])
 def test_another_refusal_does_not_count_as_a_server_without_graphql(status, text):
     with pytest.raises(CodegenError, match=text) as caught:
@@ -95,6 +110,15 @@ def test_a_document_with_a_value_of_the_wrong_type_is_refused(tmp_path, changes)
         documents.read(stored(tmp_path, **changes))
 
 
+def test_a_stored_document_tells_what_it_lacks(tmp_path):
+    path = stored(tmp_path, **{"x-omitted": ["Typed Get.where as Any"]})
+
+    with pytest.raises(CodegenError, match=r"incomplete\. Typed Get\.where as Any") as caught:
+        documents.read(path)
+
+    assert caught.value.where == str(path)
+
+
 def test_a_stored_document_keeps_its_characters():
     assert '"Größe"'.encode() in Document("1.39", 1, {"Get.a": "{}"}, "", {"Get.a": "Größe"}).to_bytes()
 
@@ -106,6 +130,12 @@ def test_documents_of_one_version_are_named_in_an_error_and_in_their_union():
     with pytest.raises(CodegenError) as caught:
         unite([first, other])
     assert caught.value.where == "Float"
+
+
+def test_a_union_has_the_names_of_all_its_documents():
+    first, other = (Document("1.39", 1, {"Get.limit": "Int"}, "", {path: "Name"}) for path in ("Get", "Explore"))
+
+    assert unite([first, other]).names == {"Explore": "Name", "Get": "Name"}
 
 
 # What a newer description inherits
@@ -123,6 +153,25 @@ def test_documents_of_one_version_are_named_in_an_error_and_in_their_union():
 )
 def test_a_missing_fact_is_kept_only_if_the_newer_server_could_not_show_it(path, newer, is_kept):
     assert (path in with_unseen({path: "Int"}, newer)) == is_kept
+
+
+@pytest.mark.parametrize("untyped", ["Json", "scalar"])
+def test_a_fact_that_could_not_be_translated_keeps_its_known_type(untyped):
+    known = {"Get.group": "{}", "Get.group.force": "Float", "Get.groupBy": "Int", "Get.color": "scalar"}
+    seen = {"Get.group": untyped, "Get.groupBy": "String", "Get.color": untyped, "Get.limit": "Int"}
+
+    with omissions.allowed() as lines:
+        merged = merge([Document("1.39", 1, seen, "")], [Document("1.39", 1, known, "")])
+
+    types = {path: fact.type for path, fact in merged.facts.items()}
+    assert types == seen | {"Get.group": "{}", "Get.group.force": "Float"}
+    assert lines == ["Used the installed type of Get.group, in place of Any: the client needs it"]
+
+
+def test_an_enum_that_becomes_another_type_has_no_values():
+    old, new = Document("1.38", 1, {"Get.order": "<asc|desc>"}, ""), Document("1.39", 1, {"Get.order": "String"}, "")
+
+    assert merge([old, new]).facts["Get.order"].values == {}
 
 
 def test_a_snapshot_inherits_the_facts_that_it_could_not_show_with_their_names(tmp_path):

@@ -344,3 +344,26 @@ def test_two_spellings_or_a_similar_alias_exclude_their_class(client):
     client.data_object.create({"n": "1"}, "Note")
 
     assert save(client, exclude_classes=["Salaries", "Salary", "AuditLogs"]) == ["Note"]
+
+
+@pytest.mark.parametrize("name", ["AuditLog", "AuditLog_v2"])
+def test_a_second_spelling_passes_beside_either_name_of_a_migrated_class(client, name):
+    migrate(client, "int")
+
+    assert save(client, exclude_classes=["AuditLogs", name]) == ["Salary"]
+
+
+def test_a_misspelled_name_is_refused_behind_a_right_one(client):
+    with pytest.raises(ValueError, match="did you mean 'AuditLog'"):
+        save(client, exclude_classes=["Salary", "AuditLogg"])
+
+
+@pytest.mark.parametrize("name", ["AuditLog", "AuditLog_v2"])
+def test_a_restore_excludes_a_class_of_its_backup_that_resembles_another(client, name):
+    migrate(client, "int")
+    for similar in "AuditLogs", "AuditLogV2":
+        client.schema.create_class({"class": similar})
+    save(client, wait_for_completion=True)
+    client.schema.delete_all()
+
+    assert restore(client, exclude_classes=name) == ["AuditLogV2", "AuditLogs", "Salary"]

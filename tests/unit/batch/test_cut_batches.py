@@ -8,6 +8,8 @@ import pytest
 from tests.support.cut_writes import DamagedIndex, is_batch, note_rows, refusing, skip_waits
 from tests.support.definitions import ids, prop, stored, uid
 from tests.support.stand_ins import answer
+from tests.unit.batch.fault_server import batch_on
+from weaviate import WeaviateErrorRetryConf
 from weaviate.config import Retry
 from weaviate.connect.transport import connection_error
 
@@ -276,6 +278,15 @@ def test_a_batch_that_a_proxy_turns_away_costs_one_search():
     assert as_after_a_plain_write(server, note_rows(10))
 
 
+def test_a_batch_that_is_turned_away_twice_costs_one_search_too():
+    server, left = DamagedIndex(), [503, 503]
+    server.fault = lambda request: answer(left.pop()) if left and is_batch(request.target) else None
+
+    assert write_block(server, note_rows(10)) == []
+
+    assert (len(server.batches()), len(server.searches())) == (3, 1)
+
+
 def test_a_gap_behind_status_503_is_closed_with_its_neighbors():
     server = DamagedIndex()
     server.fault = at_batch(server, 1, lambda _: answer(503))
@@ -294,6 +305,29 @@ def test_any_other_failure_also_repairs_a_node_without_links(statuses):
     server.unlinked.add(uid(8))
 
     assert write_block(server, note_rows(10)) == []
+
+    assert server.unlinked == set()
+
+
+def test_a_slow_status_503_also_repairs_a_node_without_links(clock):
+    server = DamagedIndex()
+    server.fault = at_batch(server, 1, lambda _: clock.sleep(30) or answer(503))
+    server.unlinked.add(uid(8))
+
+    with batch_on(server, clock=clock, retry=QUICK, batch_size=100, dynamic=False) as batch:
+        add_rows(batch, note_rows(10))
+
+    assert server.unlinked == set()
+
+
+def test_a_lost_replica_also_repairs_a_node_without_links():
+    server = DamagedIndex()
+    failed = {"result": {"errors": {"error": [{"message": "cannot reach enough replicas"}]}}}
+    server.fault = at_batch(server, 1, lambda _: answer(200, [failed] * 10))
+    server.unlinked.add(uid(8))
+
+    with batch_on(server, batch_size=100, dynamic=False, weaviate_error_retries=WeaviateErrorRetryConf(1)) as batch:
+        add_rows(batch, note_rows(10))
 
     assert server.unlinked == set()
 

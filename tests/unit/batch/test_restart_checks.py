@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 import weaviate
-from tests.support.cut_writes import DamagedIndex, crash_after_first_batch, note_rows, refusing, skip_waits
+from tests.support.cut_writes import DamagedIndex, crash_after_first_batch, is_batch, note_rows, refusing, skip_waits
 from tests.support.definitions import uid
 from tests.support.stand_ins import URL, AsyncTransport, Clock, answer
 from weaviate.connect.transport import Deadline, connection_error
@@ -56,6 +56,21 @@ def test_an_asyncio_import_raises_for_a_crash_between_its_last_batch_and_its_flu
     with pytest.raises(WeaviateBaseError, match=ADVICE):
         asyncio.run(run())
     assert server.flushes() == [("Note", None)]
+
+
+def test_an_import_raises_for_the_vectors_that_the_crash_of_another_node_has_lost(server):
+    failed = {"result": {"errors": {"error": [{"message": "cannot reach enough replicas"}]}}}
+
+    def lose_node(request):
+        if not (is_batch(request.target) and len(server.batches()) == 3 and request.method == "POST"):
+            return None
+        server.gaps.update([uid(0), uid(1)])
+        return answer(200, [failed] * len(server.batches()[-1]))
+
+    server.fault = lose_node
+
+    with pytest.raises(WeaviateBaseError, match=ADVICE):
+        import_in_batches(server)
 
 
 def fail_once(server, method, *, lost=(), then=lambda _: None):

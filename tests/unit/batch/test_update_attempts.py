@@ -107,6 +107,17 @@ def test_a_change_that_can_not_be_encoded_has_no_attempt(update):
     assert [(item.stored, item.attempts) for item in result.failed] == [(False, 0)]
 
 
+def test_an_error_of_the_programs_own_value_fails_only_its_row(update):
+    class Broken:
+        def to_dict(self):
+            raise KeyError("price")
+
+    result = update([{"id": ONE, "other": Broken()}, *rows(TWO)])
+
+    assert [(item.stored, item.attempts, "price" in item.reason) for item in result.failed] == [(False, 0, True)]
+    assert result.updated == 1
+
+
 def test_a_rate_limit_is_waited_for_again_after_a_change_was_stored(update, server):
     server.faults = {ONE: [RATE_LIMIT] * 20, THREE: [RATE_LIMIT]}
 

@@ -450,17 +450,27 @@ def test_a_node_without_links_gets_one_try_in_a_job_and_more_in_a_call(occasion,
     assert check.server.patched().count(uid(6)) == 2 * tries
 
 
-def test_a_failure_in_one_graph_is_reported_although_the_next_graph_has_none():
+@pytest.mark.parametrize("gaps", [{SECOND}, set()], ids=["a gap", "no gap"])
+def test_a_failure_in_one_graph_is_reported_although_the_next_graph_has_none(gaps):
     own = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
     check = Check("call")
     server = check.server
     server.near.schema.delete_class("Note")
     server.near.schema.create_class({"class": "Note", "vectorConfig": {"head": own, "body": own}})
     server.fill([row | {"vector": {"head": row["vector"], "body": row["vector"]}} for row in note_rows(4)])
-    server.unlinked.add(FIRST)
+    server.gaps, server.unlinked = set(gaps), {FIRST}
     server.fault = lambda request: answer(403) if request.method == "PATCH" and len(server.patched()) == 1 else None
 
     assert list(check.repair([uid(number) for number in range(4)])) == [FIRST]
+
+
+@pytest.mark.parametrize("gaps", [[7], []], ids=["a gap", "no gap"])
+def test_a_job_does_not_take_its_page_for_the_whole_class(gaps):
+    check = with_graph("job")
+    check.server.gaps = set(map(uid, gaps))
+    check.server.hidden.add(uid(6))
+
+    assert written(check, range(2, 8)) == (gaps, {})
 
 
 def test_a_job_writes_no_isolated_component_that_reaches_beyond_its_page():
@@ -483,6 +493,14 @@ def test_an_isolated_component_that_stays_is_reported():
     _, failed = written(check)
 
     assert ["Rebuild the index" in failed[each] for each in (FIRST, uid(6))] == [True, True]
+
+
+def test_a_job_reports_an_isolated_component_that_stays():
+    check = with_graph("job")
+    check.server.isolated = [uid(6), uid(5)]
+    check.server.heals = False
+
+    assert written(check)[1].keys() >= {uid(5), uid(6)}
 
 
 def test_an_isolated_component_that_cannot_be_written_gets_one_try():
@@ -514,6 +532,23 @@ def test_an_isolated_component_is_not_probed_again_while_its_vectors_are_queued(
         written(check)
 
     assert sorted(check.server.patched()) == [FIRST, FIRST, uid(6), uid(6)]
+
+
+def test_a_small_graph_is_not_probed_again_while_its_vectors_are_queued():
+    check = with_graph()
+    check.server.gaps, check.server.unlinked = set(), {uid(6)}
+    check.server.queue = lambda: len(check.patches())
+
+    with pytest.raises(QueuedVectorsError):
+        written(check)
+
+
+def test_a_node_that_stays_without_links_is_reported_beside_a_gap_that_stays():
+    check = with_graph()
+    check.server.unlinked.add(uid(6))
+    check.server.heals = False
+
+    assert written(check)[1].keys() == {uid(6), uid(7)}
 
 
 # Objects that no filter finds

@@ -1,5 +1,7 @@
 """A write leaves no vector that is made of a former value, and passes if no vector would be."""
 
+from types import SimpleNamespace
+
 import numpy as np
 import pytest
 
@@ -457,3 +459,53 @@ def test_a_multi_vector_is_old_only_if_all_its_rows_are(rows, is_old):
     notes.import_row({"note": "rent", "vectors.tokens": rows})
 
     assert notes.vectors() == ({} if is_old else {"tokens": rows})
+
+
+class TestAnEmptyVectorInAnUpdate:
+    @pytest.mark.parametrize(
+        ("names", "given"), [(["own"], []), (["own"], {"own": []}), (["head", "own"], {"own": np.array([])})], ids=str
+    )
+    def test_is_refused_for_a_stored_own_vector_with_a_name(self, names, given):
+        notes = Notes(vector=dict.fromkeys(names, OWN), **dict.fromkeys(names, GIVEN))
+
+        with pytest.raises(ValueError, match="can't remove the vector own"):
+            notes.update({"title": "waves"}, vector=given)
+
+        assert notes.values() == VALUES
+
+    @pytest.mark.parametrize(
+        ("vectors", "vector", "given"),
+        [
+            ({}, OWN, []),
+            ({"head": GIVEN, "own": GIVEN}, {"head": OWN}, {"own": []}),
+            ({"head": GIVEN, "own": GIVEN}, {"head": OWN}, []),
+            ({"head": made_of("note")}, None, {"head": []}),
+            ({"own": GIVEN}, {"own": OWN}, {"own": SimpleNamespace(tolist=lambda: OTHER)}),
+        ],
+        ids=["without a name", "not stored", "none of several", "computed", "an array without a length"],
+    )
+    def test_passes_for_any_other_vector(self, vectors, vector, given):
+        notes = Notes(vector=vector, **vectors)
+
+        notes.update({"title": "waves"}, vector=given)
+
+        assert notes.values()["title"] == "waves"
+
+    def test_passes_without_repairs(self):
+        notes = Notes(vector={"own": OWN}, own=GIVEN)
+
+        notes.client(repairs=False).data_object.update({"title": "waves"}, "Note", ONE, vector={"own": []})
+
+        assert notes.values()["title"] == "waves"
+
+    @pytest.mark.parametrize(("uuid", "name", "status"), [(TWO, "own", "404"), (ONE, "typo", "422")])
+    def test_of_a_missing_object_or_with_a_wrong_name_gets_the_error_of_the_server(self, uuid, name, status):
+        with pytest.raises(WeaviateBaseError, match=status):
+            Notes(vector={"own": OWN}, own=GIVEN).update({"title": "waves"}, uuid, vector={name: []})
+
+
+def test_an_empty_text_for_a_missing_object_fails_only_because_that_is_missing():
+    with pytest.raises(BatchError) as raised:
+        Notes().update_row({"note": ""}, TWO, vector=weaviate.Embed(embed, "note"))
+
+    assert [item.status for item in raised.value.failed] == [404]

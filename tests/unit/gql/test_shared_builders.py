@@ -18,6 +18,7 @@ import pytest
 import weaviate
 from tests.support.definitions import prop, rows
 from tests.support.expiring_classes import typed
+from tests.support.stand_ins import URL, ScriptedLocalMode
 from weaviate import boost
 from weaviate.exceptions import QueryValueError, WeaviateGraphQLError
 from weaviate.gql.get import GetBuilder
@@ -257,6 +258,10 @@ def above(number):
     return {**POSITIVE, "valueInt": number}
 
 
+def both(*operands):
+    return {"operator": "And", "operands": list(operands)}
+
+
 @pytest.mark.parametrize("change", CHANGES.values(), ids=CHANGES)
 def test_its_only_thread_can_change_an_untyped_query_that_was_sent(query, change):
     query.do()
@@ -319,6 +324,51 @@ def test_a_reused_query_keeps_an_owners_filter_and_takes_one_value_for_each_call
         change(query)
 
     assert query.do() == before
+
+
+def test_a_reused_query_takes_one_new_filter_for_each_call(query):
+    query.with_where(above(0)).do()
+
+    with pytest.raises(QueryValueError, match="already has a filter"):
+        query.with_where(above(2)).with_where(above(1))
+
+    assert values(query) == [3]
+
+
+def test_another_thread_can_not_replace_the_values_of_a_filter(query):
+    query.with_where(above(2)).do()
+
+    with pytest.raises(QueryValueError, match="already has a filter"):
+        in_new_thread(query.with_where, above(0))
+
+    assert values(query) == [3]
+
+
+def test_a_reused_query_does_not_change_during_its_call():
+    server = ScriptedLocalMode()
+    client = weaviate.Client(URL, transport=server)
+    client.data_object.create({"title": "sea"}, "Note")
+    query = client.query.get("Note", ["title"])
+    query.do()
+    refused = []
+
+    def change(request, send):
+        with pytest.raises(QueryValueError, match="was sent"):
+            query.with_bm25("bread")
+        refused.append(request)
+        return send(request)
+
+    server.script = change
+
+    assert (values(query, "title"), bool(refused)) == (["sea"], True)
+
+
+def test_the_copy_of_a_reused_query_is_reused_too(query):
+    first = query.copy()
+    query.do()
+
+    for each in first, query.with_tenant("ben").copy():
+        assert [set(values(each.with_tenant(name), "owner")) for name in ("ben", "anna")] == [{"ben"}, {"anna"}]
 
 
 TOUCHES = {
@@ -455,6 +505,59 @@ def test_two_requests_that_add_filters_at_once_do_not_get_both(query):
 
     with pytest.raises(QueryValueError, match=FOR_ANOTHER):
         query.and_where(POSITIVE).do()
+
+
+@pytest.mark.parametrize(
+    ("first", "change", "clause"),
+    [
+        (None, lambda query: query.with_tenant("ben"), "tenant"),
+        (None, lambda query: query.with_where(SMALL), "filter"),
+        (above(0), lambda query: query.with_where(above(2)), "filter"),
+        (both(above(0), above(2)), lambda query: query.with_where(both(above(2), above(2))), "filter"),
+    ],
+    ids=["tenant", "filter", "another value", "a part of the filter"],
+)
+@pytest.mark.parametrize("use", ["do", "build"])
+def test_another_thread_does_not_inherit_the_value_of_a_loop(query, first, change, clause, use):
+    query.with_where(first).do()
+    change(query)
+
+    with pytest.raises(QueryValueError, match=f"has a {clause} that was {FOR_ANOTHER}"):
+        in_new_thread(getattr(query, use))
+
+
+def test_the_former_filter_of_a_loop_does_not_stop_its_thread(query):
+    def count_above(number):
+        return len(values(query.with_where(above(number))))
+
+    assert [count_above(0), count_above(1)] == [3, 2]
+    query.with_where(above(2))
+    in_new_thread(query.with_limit, 9)
+
+    assert [values(query), values(query)] == [[3], [3]]
+
+
+def test_a_filter_that_another_thread_adds_to_the_first_is_not_inherited(query):
+    query.with_where(POSITIVE)
+    in_new_thread(query.and_where, SMALL)
+
+    with pytest.raises(QueryValueError, match=FOR_ANOTHER):
+        query.do()
+
+
+@pytest.mark.parametrize(("method", "where"), [("with_where", both(POSITIVE, SMALL)), ("and_where", SMALL)])
+def test_another_thread_may_repeat_the_filter_that_a_query_was_built_with(query, method, where):
+    query.with_where(both(POSITIVE, SMALL)).do()
+
+    in_new_thread(getattr(query, method), where)
+
+    assert sorted(values(query)) == [1, 2]
+
+
+def test_a_request_may_name_at_once_the_filters_that_another_has_added_one_by_one(query):
+    in_new_thread(lambda: query.and_where(POSITIVE).and_where(SMALL))
+
+    assert sorted(values(query.with_where(both(POSITIVE, SMALL)))) == [1, 2]
 
 
 def test_a_pickle_does_not_hand_on_the_tenant_of_another():

@@ -215,6 +215,45 @@ def test_a_word_that_is_a_whole_text_beyond_the_sample_stops_a_write(are_too_man
         files.own.batch.update_objects("File", {"size": 1}, where=where)
 
 
+@pytest.mark.parametrize("are_too_many", [False, True], ids=["by an aggregate", "by pages"])
+def test_a_word_that_is_the_whole_text_of_no_match_stays_a_word(are_too_many):
+    files = Files({"name": "report", "size": 2}, *[{"name": "annual report", "size": 1}] * (SAMPLE + 1))
+    if are_too_many:
+        texts = {"name": {"topOccurrences": [{"value": str(number), "occurs": 1} for number in range(10_001)]}}
+        files.answers["topOccurrences"] = answer(200, {"data": {"Aggregate": {"File": [texts]}}})
+
+    files.delete(both(name("ContainsAny", ["report"]), {"path": ["size"], "operator": "Equal", "valueInt": 1}))
+
+    assert files.left() == [{"name": "report", "size": 2}]
+
+
+def test_a_word_that_is_a_whole_text_behind_a_reference_stops_a_write():
+    files = Files()
+    for number, each in enumerate([*["annual report"] * SAMPLE, "report"]):
+        files.direct.data_object.create({"name": each}, "Folder", uid(number))
+        link = [{"beacon": f"weaviate://localhost/Folder/{uid(number)}"}]
+        files.direct.data_object.create({"name": "draft", "folder": link}, "File", uid(number))
+
+    files.assert_refused(text("folder.Folder.name", "ContainsAny", ["report"]), "is 'annual report'")
+
+
+def test_a_word_that_spares_objects_stays_a_word():
+    files = Files({"name": "report", "size": 1}, {"name": "annual report"}, {"name": "notes"})
+    small = {"path": ["size"], "operator": "Equal", "valueInt": 1}
+
+    files.delete({"operator": "Or", "operands": [negated(name("ContainsAny", ["report"])), small]})
+
+    assert files.left() == [{"name": "annual report"}]
+
+
+def test_an_exact_word_beside_a_pattern_needs_no_check():
+    files = Files({"name": "report", "title": "draft"}, {"name": "annual report", "title": "draft"})
+
+    files.delete(both(name("ContainsAny", ["report"]), text("title", "Like", "dra*")), exact=True)
+
+    assert files.left() == [{"name": "annual report", "title": "draft"}]
+
+
 @pytest.mark.parametrize(("exact", "deleted"), [(True, 1), (False, 2)])
 def test_exact_says_if_single_words_are_whole_texts(exact, deleted):
     files = Files({"name": "report"}, {"name": "annual report"})
