@@ -167,6 +167,17 @@ def test_a_failed_check_names_the_repair_and_the_copy_succeeds_only_on_request(c
 
 @pytest.mark.stress
 @pytest.mark.each_commit
+def test_a_failed_check_is_not_forgotten_for_a_later_class(copy, source, target):
+    source.near.data_object.create({}, "Zone")
+    target.fault = refusing("POST", "nearVector")
+
+    done = copy()
+
+    assert (done.status, "add --accept unchecked" in done.err) == (1, True)
+
+
+@pytest.mark.stress
+@pytest.mark.each_commit
 def test_an_isolated_component_with_objects_of_other_programs_is_reported_and_not_written(copy, target):
     target.fill(note_rows(1, start=50))
     target.isolated = [uid(50), uid(8)]
