@@ -208,4 +208,4 @@ def test_a_sync_of_5000_rows_of_which_few_have_changed(link, near):
     _, round_trips = link.round_trips(sync, embed={NAME: EMBED})
 
     assert stored_pages(near) == as_stored(rows)
-    assert round_trips == 13
+    assert round_trips == 12
