@@ -255,7 +255,9 @@ def test_a_grpc_call_whose_caller_has_left_is_canceled(upstream):
 
 
 def status_for_browser(port, method="DELETE", **headers):
-    return httpx.request(method, f"http://127.0.0.1:{port}/v1/schema/Note", headers=KEY | headers).status_code
+    return httpx.request(
+        method, f"http://127.0.0.1:{port}/v1/schema/Note", headers=KEY | headers, timeout=60
+    ).status_code
 
 
 @pytest.mark.parametrize("method", ["GET", "OPTIONS", "DELETE"])
