@@ -339,7 +339,11 @@ def outcome(client, given):
     exists = client.schema.exists("Book")
     properties = (client.schema.get("Book")["properties"] or ()) if exists else ()
     objects = client.data_object.iterate("Book", include=["vector"]) if exists else ()
+    # A content uuid can depend on the description that an import gives to a property. That of auto-schema has a time.
+    described = (item for item in properties if "description" in item and "auto-schema" not in item["description"])
+    descriptions = {item["name"]: item["description"] for item in described}
     return {
+        **({"descriptions": descriptions} if descriptions else {}),
         "types": {item["name"]: item["dataType"][0] for item in properties},
         "objects": sorted(map(_described, objects), key=lambda item: json.dumps(item, sort_keys=True)),
         "failed": len(result.failed),

@@ -37,6 +37,9 @@ REPEATABLE = [
 def store_again(client, result):
     """Create the class and the objects that a release's import has left."""
     properties = [{"name": name, "dataType": [kind]} for name, kind in result["types"].items()]
+    for item in properties:
+        if description := result.get("descriptions", {}).get(item["name"]):
+            item["description"] = description
     client.schema.create_class({"class": "Book", "properties": properties})
     for item in result["objects"]:
         client.data_object.create({name: item[name] for name in item.keys() - {"id"}}, "Book", item["id"])
