@@ -49,7 +49,8 @@ def main() -> None:
         works = [work_of(title, options.rounds) for title in CALLS if options.only in title]
         for distance in options.distances:
             rows = measure_calls(near, [database.url, str(grpc_port)], distance, works)
-            print_table(HEADER, rows, f"Weaviate {release} with TLS, {distance} ms away, medians in milliseconds")
+            place = f"with TLS, {distance} ms away" if distance else "on the same machine"
+            print_table(HEADER, rows, f"Weaviate {release} {place}, medians in milliseconds")
 
 
 def work_of(title: str, rounds: int) -> Work:

@@ -182,8 +182,8 @@ def with_times(page: str, run: dict[str, Any], name: str) -> str:
 def with_summary(readme: str, runs: dict[str, dict[str, Any]], benchmarks_page: str) -> str:
     """Return the README with our ratios of wall times in its table of speed. That page can have no marker."""
     near, far, *_ = runs["server"]["tables"]
-    same_machine = _our_ratios([near, *runs["sorts"]["tables"]])
-    distant = _our_ratios([far]) | _ratios_of_round_trips(benchmarks_page)
+    same_machine = _our_ratios([near, *runs["sorts"]["tables"]]) | _ratios_of_round_trips(benchmarks_page, 0)
+    distant = _our_ratios([far]) | _ratios_of_round_trips(benchmarks_page, 2)
     rows = ""
     for work, name in SUMMARY.items():
         if work not in same_machine | distant:
@@ -198,12 +198,16 @@ def _our_ratios(tables: Sequence[dict[str, Any]]) -> dict[str, str]:
     return {work: ratio for table in tables for work, client, _, ratio, *_ in table["rows"] if client == "ours"}
 
 
-def _ratios_of_round_trips(benchmarks_page: str) -> dict[str, str]:
-    """Return the same for `scripts/bench round_trips`, whose times are recorded only in `benchmarks/README.md`."""
-    (table,) = re.findall(r"\| \| this client, 20 ms away \| version 4 \|.*\n.*\n((?:\|.*\n)+)", benchmarks_page)
+def _ratios_of_round_trips(benchmarks_page: str, column: int) -> dict[str, str]:
+    """Return the same for `scripts/bench round_trips`, whose times are recorded only in `benchmarks/README.md`.
+
+    `column` is the place of our times among the figures of a row. Those of version 4 follow them.
+    """
+    (table,) = re.findall(r"\| \| this client, same machine \| version 4 \|.*\n.*\n((?:\|.*\n)+)", benchmarks_page)
     ratios: dict[str, str] = {}
     for row in table.splitlines():
-        work, ours, theirs, *_ = row.strip("| ").split(" | ")
+        work, *times = row.strip("| ").split(" | ")
+        ours, theirs = times[column : column + 2]
         ratios[work] = f"{float(ours.replace(',', '')) / float(theirs.replace(',', '')):.2f}"
     return ratios
 
