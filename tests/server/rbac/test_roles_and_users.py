@@ -65,29 +65,32 @@ def user_with(permissions, admin, name):
     return admin.with_options(headers={"Authorization": f"Bearer {key}"})
 
 
-@pytest.fixture
-def admin_over_graphql(server):
-    config = weaviate.Config(query_api="graphql")
-    with weaviate.Client(
-        server(NEWEST, SETTINGS).url, weaviate.AuthApiKey("root-key"), additional_config=config
-    ) as client:
+@pytest.fixture(params=["auto", "graphql"])
+def admin_of_each_api(request, server):
+    url, config = server(NEWEST, SETTINGS).url, weaviate.Config(query_api=request.param)
+    with weaviate.Client(url, weaviate.AuthApiKey("root-key"), additional_config=config) as client:
         yield client
 
 
-def test_a_key_for_one_tenant_reads_sorted_pages_although_it_may_not_filter(admin_over_graphql, name):
-    admin = admin_over_graphql
+def test_a_key_for_one_tenant_reads_sorted_pages_although_it_may_not_filter(admin_of_each_api, name):
+    admin = admin_of_each_api
     class_name = name.title()
     numbers = [{"name": "n", "dataType": ["int"]}]
     admin.schema.create_class({"class": class_name, "properties": numbers, "multiTenancyConfig": {"enabled": True}})
     admin.schema.add_class_tenants(class_name, ["anna"])
-    admin.batch.import_objects([{"n": n} for n in range(6)], class_name, tenant="anna")
+    for n in range(6):  # the uuids descend, so that their order differs from that of the writes
+        admin.data_object.create({"n": 1}, class_name, UUID(int=9 - n), tenant="anna")
     permissions = [Permissions.classes("*", read=True), Permissions.data(class_name, tenant="anna", read=True)]
     anna = user_with(permissions, admin, name)
-    query = anna.query.get(class_name, ["n"]).with_tenant("anna").with_sort({"path": ["n"], "order": "desc"})
+    query = anna.query.get(class_name).with_additional("id").with_tenant("anna").with_limit(3)
+    query = query.with_sort({"path": ["n"], "order": "desc"})
 
-    pages = [rows(query.with_limit(3).with_offset(offset)) for offset in (0, 3)]
+    first = rows(query.copy())
+    both = anna.query.multi_get([query.copy().with_alias(alias) for alias in "ab"]).do()
+    second = rows(query.copy().with_offset(3))
 
-    assert [[row["n"] for row in page] for page in pages] == [[5, 4, 3], [2, 1, 0]]
+    assert [len(page) for page in both["data"]["Get"].values()] == [3, 3]
+    assert sorted(UUID(row["_additional"]["id"]).int for row in first + second) == [*range(4, 10)]
 
 
 def test_the_guide_runs_and_prints_what_it_shows(server, capsys, tmp_path, monkeypatch):

@@ -23,6 +23,7 @@ ONLY_IN_OWN_REQUESTS = {
     "LargeInts": {"OLD_VERSIONS"},
     "RangePage": {"FAR_DATE", "OLD_VERSIONS"},
     "TiesOfShards": {"SORT_WITHOUT_VALUE"},
+    "TiesWithoutFilter": {"OLD_VERSIONS"},
 }
 """The faults that a workaround considers only to choose its own requests. It protects no plain request from them."""
 
